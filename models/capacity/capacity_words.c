@@ -252,6 +252,9 @@ static const char *shortage_reason(struct sim_arena *arena, const struct ha_stan
 {
     const char *short_of = ha_shortage_words(s->short_of);
     const char *load = load_words(arena, s);
+    /* One application, or today's load, goes without saying. */
+    const char *with =
+        s->n_wanted > 1 || s->load_frac > 1 ? TEXT("with %s, ", load) : "";
 
     if (s->margin_frac > 0 && ha_is_among(short_of, "CPU|memory")) {
         short_of = TEXT("%s beside the %.3g%% margin", short_of, 100 * s->margin_frac);
@@ -261,14 +264,10 @@ static const char *shortage_reason(struct sim_arena *arena, const struct ha_stan
                     ha_reserve_failure(arena, s, s->lacking));
     }
     if (s->lacking != HA_RESERVE_FIT) {
-        return s->n_nodes <= s->n_spare
-                   ? TEXT("%s leaves no node.",
-                          ha_reserve_failure(arena, s, s->lacking))
-                   : TEXT("%s%s run out of %s in %s.",
-                          s->n_wanted == 0 && s->load_frac == 1
-                              ? ""
-                              : TEXT("with %s, ", load),
-                          nodes, short_of, lacking_words(arena, s));
+        return s->n_nodes <= s->n_spare ? TEXT("%s leaves no node.",
+                                               ha_reserve_failure(arena, s, s->lacking))
+                                        : TEXT("%s%s run out of %s in %s.", with, nodes,
+                                               short_of, lacking_words(arena, s));
     }
     if (s->n_placed > 0 && s->n_placed < s->n_wanted) {
         return TEXT("only %u of %s fit%s on %s (not enough %s).", s->n_placed, load,

@@ -51,7 +51,7 @@ host() {
 @test "node sizes: a limit that is only a default is named, and so is a size that is too small" {
     nines fleet -v $guide --tenants 30 --node-sizes 64x256Gi,1x1Gi "${quick[@]}"
     grep -Eq '64 CPU, 256Gi .* ephemeral storage$' <<<"$out"
-    out_has "it is a default unless the host file has capacity.ephemeral-storage"
+    out_has "The counts assume 100Gi of ephemeral storage per node"
     grep -Eq '1 CPU, 1Gi .* never +- +memory$' <<<"$out"
 }
 
@@ -59,7 +59,7 @@ host() {
     nines fleet -v configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20 "${quick[@]}"
     expect_code 3
     [[ $(head -1 <<<"$out") == "Not zone-tolerant: "*"despite enough headroom." ]]
-    head -4 <<<"$out" | grep -q 'guide.yaml:60:.*labelSelector'
+    head -2 <<<"$out" | grep -q '^Cause: .*labelSelector (guide.yaml:60)'
     fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20
     holds '.nodes_needed.zone_loss == null and .capacity.zone_loss.nodes > 0 and .designs[0].mistake == "no-selector"'
 }
@@ -250,7 +250,7 @@ nodePools: [{count: 1, capacity: {cpu: 8, memory: 32Gi}}]'
         if [[ $out == "Enough nodes"* ]]; then break; fi
     done
     expect_code 0
-    out_has "Do not rely on that"
+    tr -s ' \n' ' ' <<<"$out" | grep -E "takes one virtual cluster down in [0-9]+ of [0-9]+ other placements"
     out_has "[no-selector]"
 }
 
@@ -385,8 +385,7 @@ nodePools: [{count: 8, capacity: {cpu: 8, memory: 32Gi}}]'
   scheduling: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone,
     whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: vcluster}}}]}}}'
     nines fleet "$BATS_TEST_TMPDIR/ha.yaml" "${host[@]}" --tenants 25 --workload cpu=2,memory=6Gi
-    out_has "it may still cause an outage"
-    grep -Eq 'Cause: .*share a node' <<<"$out"
+    tr -s ' \n' ' ' <<<"$out" | grep -E 'enough nodes \(\*\), a failure may cause an outage: .*share a node'
 }
 
 @test "a Node without ephemeral storage has none, and the answer says so" {

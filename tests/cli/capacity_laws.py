@@ -291,7 +291,9 @@ def check_enough(seed, folder):
     size = with_tenant(words, case, folder)
     counts = [needed["nodes"] for needed in size["capacity"].values()]
     assert not size["screen"].startswith("Enough") or max(counts) <= size["nodes"], size["screen"]
-    assert all(size["nodes_needed"].values()) or "Cause:" in size["screen"], size["screen"]
+    assert all(size["nodes_needed"].values()) or re.search(
+        r"Cause: |(cause an outage|placements|syncing| down): ", " ".join(size["screen"].split())
+    ), size["screen"]
 
 
 def numbers_of(tree):

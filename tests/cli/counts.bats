@@ -24,6 +24,11 @@ setup() {
         containers: [{name: web, image: example/web, resources: {requests: {cpu: "1"}}}]}}}}'
 }
 
+# says TEXT: the screen has this text, wherever its lines break.
+says() {
+    tr -s '\n ' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; false; }
+}
+
 # objects ITEMS: writes $dump. A node has 8 CPUs, and lies in the zone of its first letter.
 objects() {
     jq -n 'def node($name): {apiVersion: "v1", kind: "Node", spec: {providerID: "aws:///z/i"},
@@ -79,7 +84,7 @@ objects() {
 
 @test "pods that are Pending only beside a margin say so" {
     objects six
-    nines fleet "$dump" --set host.margin=20% --set host.whatIf.nodes=7
+    nines fleet "$dump" --set host.margin=20% --set host.whatIf.nodes=7 -v
     expect_code 3
     tr '\n' ' ' <<<"$out" | grep -F "while the 20% margin is kept free"
 }
@@ -100,8 +105,8 @@ objects() {
     local fleet=("$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 45)
     sized 3 '.nodes_needed == {fit: 9, node_loss: 12, zone_loss: 12}' "${fleet[@]}"
     nines fleet "${fleet[@]}"
-    out_has "is drained, 15 pods stay Pending"
-    out_has "zone-tolerant includes N+1"
+    says "in a node drain"
+    sized 3 '.worst_node.pods_without_room == 15' "${fleet[@]}"
     sized 0 '.reserves.node_loss and .worst_node.pods_waiting == 15' "${fleet[@]}" \
         --set 'host.storageClasses[0].name=local' --set 'host.storageClasses[0].provisioner=rancher.io/local-path'
     nines fleet "$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 2 --set host.whatIf.nodes=1
@@ -115,14 +120,14 @@ objects() {
     objects "$db"'node("a1", "b1", "c1"), db("a2", "b2", "c2")'
     sized 0 '.nodes_needed.node_loss == 6' "$dump"
     nines fleet "$dump"
-    out_has "shop/db-a2-0 has a zonal volume"
+    says "shop/db-a2-0 has a zonal volume"
     objects '("a1", "b1", "c1") | node(.), (pod("web"; .; "1") | .spec.affinity.podAntiAffinity
         .requiredDuringSchedulingIgnoredDuringExecution = [{topologyKey: "kubernetes.io/hostname", labelSelector: {}}])'
     sized 0 '.nodes_needed.zone_loss == 3 and .worst_node.pods_refused_by_rules == 1' "$dump"
     # The pod can move today, but not on the smaller count.
     objects 'node("a1", "a2", "b1", "b2"), (0 | pod("db"; "a1"; "1") | claim("db"))'
     nines fleet "$dump"
-    out_has "On 2 nodes, shop/db-a1-0 may wait in a drain"
+    says "On 2 nodes, shop/db-a1-0 may wait in a drain"
     # A second node in the zone must have the room.
     objects "$db"'node("a1"), db("a2", "a3")'
     sized 3 '.worst_node.pods_without_room == 1' "$dump"
@@ -158,7 +163,7 @@ objects() {
     local files=("$tmp/tenant.yaml" -f "$tmp/host.yaml" --set host.tenants=10 --set 'host.nodePools[0].capacity.memory=4Gi')
     sized 3 '.nodes_needed.zone_loss == null and [.capacity[].nodes] == [30, 33, 33]' "${files[@]}"
     nines fleet "${files[@]}"
-    out_has "Cause: on so few nodes, replicas may share a node or find no room"
+    says "cause an outage: on so few nodes, replicas may share a node or find no room"
 }
 
 @test "an undecided verdict gets a star, with its own cause" {
@@ -166,7 +171,7 @@ objects() {
     sed '/scheduling:/,$d' "$tmp/tenant.yaml" | file lucky.yaml
     nines fleet "$tmp/lucky.yaml" -f "$tmp/host.yaml" --tenants 3
     out_has "your 9 nodes have headroom for a zone outage"
-    out_has "can share a zone"
+    says "can share a zone"
     nines place "$tmp/lucky.yaml" -f "$tmp/host.yaml" --headroom
     out_has "your 9 nodes have headroom for a zone outage"
     nines place "$tmp/tenant.yaml" -f "$tmp/host.yaml" --headroom
@@ -174,8 +179,8 @@ objects() {
     sed 's/replicas: 24/replicas: 12/' "$tmp/web.yaml" >"$tmp/app/web.yaml"
     printf 'apiVersion: v1\nkind: Service\nspec: [\n' >"$tmp/app/broken.yaml"
     nines fleet "$tmp/app" -f "$tmp/host.yaml"
-    out_has "It is undecided whether"
-    out_has "could not be read"
+    says "it is undecided whether"
+    says "could not be read"
 }
 
 @test "the pods of resized nodes spread, so that a drained member finds room" {
@@ -184,17 +189,17 @@ objects() {
     sized 0 '.node_sizes[0].capacity.node_loss.nodes == 6' "$tmp/tenant.yaml" -f "$dump" --node-sizes m5.4xlarge
 }
 
-@test "a guessed node size leads the assumptions, and assumed nodes are not yours" {
+@test "an assumed node size stands in the head, and assumed nodes are not yours" {
     nines fleet "$tmp/tenant.yaml" --tenants 2
     out_has "the assumed 9 nodes"
     [[ $out != *your* ]]
     sed 's/, memory: 32Gi//' "$tmp/host.yaml" | file half.yaml
     nines fleet "$tmp/half.yaml" --set host.usage=50% --charts "$tmp"
-    out_has "Assumptions  8 CPUs and 16Gi per node"
-    grep -q 'Assumptions: 8 CPUs and 16Gi per node' "$tmp/capacity.svg"
+    out_has "The counts assume 8 CPUs and 16Gi per node"
+    grep -q '8 CPUs and 16Gi per node' "$tmp/capacity.svg"
     grep -q 'Counts keep the zones equal' "$tmp/capacity.svg"
     nines fleet tests/data/readers/installers/talconfig.yaml
-    out_has "Assumptions  4 CPUs and 16Gi per node"
+    out_has "The counts assume 4 CPUs and 16Gi per node"
     objects six
     for input in "$tmp/host.yaml" "$dump"; do
         nines fleet "$input" --set host.whatIf.nodes=7
@@ -222,7 +227,7 @@ objects() {
     sized 0 '.nodes_needed.zone_loss == null and (.designs[0] | .mistake == null and
         .replicas_needed == {workload: "web", replicas: 27})' "${fleet[@]}" --set workloads.web.needs=18
     nines fleet "${fleet[@]}" --set workloads.web.needs=18
-    out_has "web needs 18 of its 24 pods; in a zone outage, that takes at least 27 replicas."
+    says "web needs 18 of its 24 pods; in a zone outage, that takes at least 27 replicas."
     grep -E ' [0-9]+\* ' <<<"$out"
     sized 0 '.designs[0].replicas_needed.replicas == 25' "${fleet[@]}" --set workloads.web.needs=24
 }
@@ -233,7 +238,7 @@ objects() {
     sized 0 '.nodes_needed.zone_loss == null' "${files[@]}" --tenants 3
     nines fleet "${files[@]}" --tenants 3
     out_has "have headroom for a zone outage"
-    out_has "without a standby"
+    says "without a standby"
     nines place "${files[@]}" --without a
     out_has "without a standby"
 }
@@ -321,7 +326,7 @@ objects() {
         sized 0 '.nodes_needed | .fit == 1 and .node_loss == 2' "$dump"
     done
     nines fleet "$dump"
-    out_has "Pause pods are spare room"
+    says "ause pods are spare room"
     nines place "$tmp/web.yaml" -f "$dump" --set host.margin=0% --headroom
     out_has "ause pods"
     for other in "pause 0" "example/batch -10" "pause/pause-api:1 -10"; do
@@ -340,9 +345,9 @@ two_pools() {
 @test "the workers shrink while another pool grows" {
     two_pools # N+1 takes two nodes of each kind
     sized 3 '.nodes_needed.node_loss == 4' "$dump"
-    nines fleet "$dump"
+    nines fleet "$dump" -v
     out_has "Add 1 node to the pool agpu"
-    out_has "add --set host.whatIf.addNodes.agpu=1"
+    out_has "order, add: --set host.whatIf.addNodes.agpu=1"
     out_has "shrink workers from 4 to 2"
     sized 0 '.nodes == 4 and .nodes_needed.node_loss == 4' "$dump" \
         --set host.whatIf.nodes=2 --set host.whatIf.addNodes.agpu=1
@@ -350,13 +355,13 @@ two_pools() {
 
 @test "a cheaper type leads the screen and the slide, and is counted without other pools" {
     two_pools
-    nines fleet "$dump" --node-sizes c5.2xlarge --charts "$tmp"
+    nines fleet "$dump" --node-sizes c5.2xlarge --charts "$tmp" -v
     out_has "Switch to c5.2xlarge: you need 4 nodes"
     out_has "workers 2, agpu 2"
     out_has "--set host.whatIf.nodeType=c5.2xlarge"
     grep -q '<desc>Switch to c5.2xlarge: you need 4 nodes' "$tmp/capacity.svg"
     nines fleet "$dump" --node-sizes c5.2xlarge --set host.whatIf.addNodes.agpu=1
-    out_has 'Move from your 6 nodes to 4 nodes with c5.2xlarge (-$625/mo)'
+    says 'Shrink workers from 4 to 2 nodes of c5.2xlarge: $625/mo less than your 6 nodes.'
     [[ $out != *nough* ]]
     nines fleet "$dump" --node-sizes r5.2xlarge
     out_has "Keep m5.2xlarge, and add nodes now"
@@ -394,7 +399,7 @@ requesting() {
     { requesting StatefulSet db 5; requesting StatefulSet log 5; requesting DaemonSet agent 1; } | file sets.yaml
     sized 3 '.pools[0].resources.cpu | [.requested, .available.fit, .available.node_loss] == [10, 14, 7]' \
         "$tmp/sets.yaml" -f "$dump"
-    nines fleet "$tmp/sets.yaml" -f "$dump" --service db
+    nines fleet "$tmp/sets.yaml" -f "$dump" --service db -v --years 1
     tr -s ' \n' ' ' <<<"$out" | grep 'is drained, 1 pod of .* stays Pending'
 }
 
@@ -497,7 +502,7 @@ fits_on() {
 @test "the first screen says that an application's ResourceQuota is not checked" {
     file quota.yaml <<<'{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: shop}, spec: {hard: {pods: 5}}}'
     nines fleet "$tmp/web.yaml" -f "$tmp/quota.yaml" -f "$tmp/host.yaml" --tenants 1
-    out_has "ResourceQuota is not checked"
+    says "ResourceQuota is not checked"
 }
 
 @test "another node type brings its pod limit also to Nodes without a providerID" {
@@ -526,5 +531,5 @@ fits_on() {
     objects 'node("a1", "b1", "c1")'
     { requesting Deployment other 100m; requesting StatefulSet db 100m | sed s,example/db,postgres:16,; } | file two.yaml
     nines fleet "$tmp/two.yaml" -f "$dump" --service db
-    out_has "Cause: db has one replica"
+    says ": db has one replica"
 }

@@ -32,8 +32,8 @@ EOF
 @test "growth: a row for each size, and the exit code says that not all fit" {
     nines fleet -v $guide --tenants 2,20
     expect_code 3
-    grep -Eq "^ *2 +2 " "$BATS_TEST_TMPDIR/out"
-    grep -Eq "^ *20 +15 " "$BATS_TEST_TMPDIR/out"
+    out_has "2 virtual clusters like guide-corrected: all fit."
+    out_has "20 virtual clusters like guide-corrected: only 15 fit."
     nines fleet $guide --tenants 2,20 -o csv
     [ "$(wc -l <"$BATS_TEST_TMPDIR/out")" -eq 3 ]
 }
@@ -103,11 +103,11 @@ EOF
     refute grep -qiE "surviv|tolerate " <<<"$out"
 }
 
-@test "the first screen says how many fit, and what a zone outage does to single replicas" {
+@test "the details say how many fit, and what a zone outage does to single replicas" {
     nines fleet $single --tenants 12 --years 1 --method crude -j 1 -o json
     read -r fit down < <(jq -r '.sizes[0] | "\(.placed + .designs[0].more_fit) \([.zones[].stays_down] | max)"' <<<"$out")
-    nines fleet $single --tenants 12
+    nines fleet $single --tenants 12 --years 1 --method crude -j 1 -v
     out_has "fails, $down of 12 virtual clusters stay down"
-    grep -E "^Capacity .* $fit virtual clusters" <<<"$out"
+    out_has "$((fit - 12)) more would fit"
     grep -E '^Assumptions +[A-Z0-9]' <<<"$out"
 }

@@ -44,7 +44,7 @@ node() {
 }
 
 @test "what-ifs and savings have the counts of plain arithmetic, and keep their laws" {
-    tests/cli/pool_what_ifs.py "$NINES" 45 48
+    tests/cli/pool_what_ifs.py "$NINES" 44 48
 }
 
 @test "a third zone reaches the tainted pool, and wins against today's zones even if unlisted" {
@@ -116,7 +116,75 @@ node() {
     jq -e 'all(.sizes[0].pools[]; .nodes_needed.zone_loss <= 6)' <<<"$out"
     nines fleet "$tmp/eks.yaml" --set host.usage=60% --vary spot=33%,67%
     out_has "can move between pools"
-    out_has "With 67% spot nodes: An eviction"
+}
+
+@test "each share of spot nodes has its own count of Pending pods" {
+    # The load fills five nodes with 10 pods each, and three on-demand nodes hold 30.
+    host 'zones: [a, b], usage: {cpu: 2, pods: 5}, nodePools: [{count: 5, allocatable: {cpu: 4, memory: 16Gi}}]'
+    nines fleet "$tmp/host.yaml" --vary spot=0%,50%,70%,100%
+    grep -E '^  on-demand .* - +-$' <<<"$out"
+    grep -E '^  50% spot .* 5 +0 pods$' <<<"$out"
+    grep -E '^  70% spot .* 7 +20 pods$' <<<"$out"
+    grep -E '^  100% spot .* 10 +all pods$' <<<"$out"
+}
+
+@test "a new zone gets a new group if today's are tied to their zones" {
+    local group='instanceType: m6i.xlarge, desiredCapacity: 5, availabilityZones'
+
+    eks "{name: in-a, $group: [a]}, {name: in-b, $group: [b]}"
+    decides 3 '.order.pools | map({(.name): .nodes}) | add == {"in-a": 3, "in-b": 3, "in-a-zone-3": 3}' \
+        "$tmp/eks.yaml" --set host.usage=55% --vary zones=2,3
+    nines fleet "$tmp/eks.yaml" --set host.usage=55% --vary zones=2,3
+    out_has "Create the pool in-a-zone-3 with 3 nodes in a new zone; then shrink in-a from 5 to 3"
+}
+
+@test "a new zone needs only one of two pools that the pods can use, but each that they select" {
+    # Each load fills two nodes, so a zone outage must leave two.
+    host 'zones: [a, b], usage: 45%, nodePools: [{name: one, count: 1}, {name: two, count: 1}]'
+    decides 0 'sizes == [4, 5, 6]' "$tmp/host.yaml" --vary zones=2,3,4
+    mapfile -t sets < <(jq -r '.decision.alternatives[1].cluster.set[] | "--set", .' <<<"$out")
+    sized 0 '.nodes == 5 and .reserves.zone_loss and ([.zones[].nodes] == [2, 2, 1])' "$tmp/host.yaml" "${sets[@]}"
+    host 'zones: [a, b], usage: 45%, nodePools: [{name: one, count: 1}, {name: two, count: 1, taints: [{key: t}]}]'
+    decides 0 'sizes == [4, 6]' "$tmp/host.yaml" --vary zones=2,3
+    # The load fills 1.8 nodes. The third node moves to the new zone.
+    eks '{name: in-a, desiredCapacity: 1, availabilityZones: [a]}, {name: in-b, desiredCapacity: 1, availabilityZones: [b]},
+  {name: cheap, desiredCapacity: 1, spot: true, availabilityZones: [a, b]}'
+    decides 3 'sizes == [4, 3] and chosen == ["3 zones"]' "$tmp/eks.yaml" --set host.usage=60% --vary zones=2,3
+}
+
+@test "addNodes changes a pool in one zone, and no other pool stands in for it" {
+    host 'zones: [a, b], nodePools: [{name: all, count: 2}, {name: east, count: 1, zones: [a]}]'
+    sized 0 '[.zones[].nodes] == [3, 4]' "$tmp/host.yaml" --set host.whatIf.addNodes.all@b=2
+    sized 0 '[.zones[].nodes] == [5, 2]' "$tmp/host.yaml" --set host.whatIf.addNodes.east=2
+    nines fleet "$tmp/host.yaml" --set host.whatIf.addNodes.all@c=2
+    expect_code 2
+    err_has 'the host has no zone "c"'
+}
+
+@test "an assumed size that sets a count is in the head with its setting, and allows no saving" {
+    local row
+
+    host 'nodePools: [{count: 4, capacity: {cpu: 16, memory: 64Gi}}]'
+    # Four pods fit on a node in either case, so 6 of the 12 nodes hold 16 after a zone outage.
+    for row in '16|ephemeral-storage: 20Gi|100Gi of ephemeral storage|ephemeral-storage=100Gi' \
+        '400|cpu: 1m|110 pods|pods=110'; do
+        IFS='|' read -r replicas limits size setting <<<"$row"
+        app "$replicas" "$limits"
+        local asked=("$tmp/app.yaml" -f "$tmp/host.yaml" --set host.catalog=gcp)
+
+        nines fleet "${asked[@]}"
+        sed '/^$/q' <<<"$out" | tr '\n' ' ' | grep "The counts assume $size per node; .*capacity.${setting%=*}="
+        refute out_has Saving
+        nines fleet "${asked[@]}" --set "host.nodePools[0].capacity.$setting"
+        out_has "from 12 to 6 nodes"
+        refute out_has "The counts assume"
+    done
+    # If the CPUs set the count, an assumed disk does no harm.
+    app 12 'cpu: 5, ephemeral-storage: 1Gi'
+    decides 0 '.saving.nodes == 6' "$tmp/app.yaml" -f "$tmp/host.yaml"
+    host 'nodePools: [{count: 4}]'
+    app 4 'cpu: 3'
+    decides 0 '.saving == null and sizes == [6]' "$tmp/app.yaml" -f "$tmp/host.yaml"
 }
 
 @test "equal groups in different zones share one line of a growth" {

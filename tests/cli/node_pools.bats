@@ -51,7 +51,9 @@ eks() {
     for n in 0 1 2 4; do
         eks "{name: base, desiredCapacity: 3}, {$BATCH, desiredCapacity: $n}" 10 3 'nodeSelector: {pool: batch}'
         says "Add $((9 - n)) nodes to the pool batch"
-        nines fleet "${files[@]}" --set "$(grep -o 'host.whatIf.*' <<<"$out")"
+        says "batch from $n to 9 nodes (3 per zone)"
+        nines fleet "${files[@]}" --years 1 --method crude -o json
+        nines fleet "${files[@]}" --set "$(jq -r '.decision.order.set | join(",")' <<<"$out")"
         expect_code 0
     done
 }
@@ -76,7 +78,8 @@ eks() {
     # Two nodes hold 8 pods. Six pods become 8.4 in month 10, and 8.8 in month 11.
     nines fleet "$BATS_TEST_TMPDIR/dump.json" --growth 3.5%/month
     says "before month 11:"
-    says "needs 2 more nodes"
+    answers 3 '.growth.months[12].pools | map(.nodes_to_add) == [1, 1]' \
+        fleet "$BATS_TEST_TMPDIR/dump.json" --growth 3.5%/month
 }
 
 @test "the slide explains a short bar for which N+1 adds no node" {
@@ -90,14 +93,25 @@ eks() {
 
 @test "a group that is at its maximum has it named" {
     eks "{$BATCH, desiredCapacity: 3, maxSize: 3, $SCALES}" 10 3
-    says "The maximum of 3 nodes is too low: 9 are needed today."
+    says "The maximum of 3 nodes for the pool batch is too low: 9 are needed."
+}
+
+@test "an order above maxSize says so without an autoscaler too, and one within it does not" {
+    eks "{$BATCH, desiredCapacity: 3, maxSize: 8}" 10 3
+    says "The maximum of 8 nodes for the pool batch is too low: 9 are needed."
+    # A what-if is held against the same maximum, although its zones begin with more nodes.
+    eks "{$BATCH, desiredCapacity: 9, maxSize: 9}" 12 3
+    nines fleet "${files[@]}" --vary zones=3,4
+    says "Use 4 zones: you need 8 nodes"
+    refute says maximum
+    eks "{$BATCH, desiredCapacity: 3, maxSize: 9}" 10 3
+    refute says maximum
 }
 
 @test "pods with a choice grow the larger pool, unless only another one holds them" {
     local groups="{name: base, instanceType: m5.xlarge, desiredCapacity: 6}, {$BATCH, desiredCapacity: 3}"
     eks "$groups" 10 3 # two zones hold 4 + 4 of them today
     says "Add 3 nodes to the pool base"
-    says "nines grew base"
     eks "$groups" 4 6
     says "Add 3 nodes to the pool batch"
     eks "$groups" 4 9
@@ -106,7 +120,8 @@ eks() {
 
 @test "equal groups in different zones grow together" {
     eks "$(printf '{name: ng-%s, desiredCapacity: 1, availabilityZones: [eu-west-1%s]},' a a b b c c)" 3 1
-    says "Add 1 node to the pool ng-a, 1 to ng-b and 1 to ng-c"
+    says "Add 3 nodes to 3 pools"
+    says "Grow ng-a from 1 to 2 nodes; grow ng-b from 1 to 2 nodes; grow ng-c from 1 to 2 nodes:"
 }
 
 @test "no count makes a pool in one zone zone-tolerant" {
@@ -178,12 +193,9 @@ strays() {
 }
 
 @test "an application that does not fit is not said to request nothing" {
-    eks "{$BATCH, desiredCapacity: 3}" 9 3
-    refute says Requested
     eks "{$BATCH, desiredCapacity: 3}" 4 3
-    nines fleet "${files[@]}" --tenants 2
-    says '52% of the CPU'
-    says 'without the applications that do not fit'
+    nines fleet "${files[@]}" --tenants 2 -v --years 1 --method crude
+    says 'Requested by the pods that fit: 52% of CPU'
 }
 
 @test "no count rests on assumed nodes beside a cluster that nines cannot read" {
@@ -209,5 +221,4 @@ strays() {
         3 '1}, limits: {nvidia.com/gpu: 1'
     says 'Add 1 node to the pool gpu'
     says 'the pods in gpu have no node in a second zone'
-    refute says 'several pools'
 }

@@ -35,16 +35,17 @@ answers() {
     [ "$(jq "$2" <<<"$out")" = true ] || { echo "not $2: $out"; return 1; }
 }
 
-# says CODE ARGUMENTS...: the first screen fits, and -v begins with the same line.
+# says CODE ARGUMENTS...: the first screen fits, and -v begins with it.
 says() {
     nines fleet "${@:2}" "${host[@]}"
     expect_code "$1"
     [ "$(lines_beside_table <<<"$out")" -le 14 ]
     [ "$(wc -L <<<"$out")" -le 100 ]
     first=$(head -1 <<<"$out")
+    local screen=$out
     nines fleet "${@:2}" "${host[@]}" "${quick[@]}" -v
     expect_code "$1"
-    [[ $out == "$first"* ]]
+    [[ $out == "$screen"* ]]
 }
 
 @test "a plain cluster is sized for its own load, also when it is a list of nodes" {
@@ -81,7 +82,6 @@ says() {
     nines report "${asked[@]}" "${host[@]}" "${quick[@]}" -O "$BATS_TEST_TMPDIR/r.html" --charts "$BATS_TEST_TMPDIR"
     grep -qF "$first" "$BATS_TEST_TMPDIR/r.html"
     grep -qF "<desc>$first" "$BATS_TEST_TMPDIR/capacity.svg"
-    grep -q 'Today.*Enough nodes.* 3 virtual clusters' "$BATS_TEST_TMPDIR/r.html"
 }
 
 @test "each combination has a row, and the load stays when nodes go" {

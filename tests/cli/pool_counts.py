@@ -122,7 +122,7 @@ def write_files(pools, zones, is_dump):
 def ask(program, words):
     """Returns the screen as one line, and the JSON."""
     done = subprocess.run([program, "fleet", *words, "-j", "1", "--years", "0.1", "--method",
-                           "crude", "--export", "json=answer.json"],
+                           "crude", "-v", "--export", "json=answer.json"],
                           capture_output=True, text=True, check=False)
     assert done.returncode in (0, 3), done.stderr
     answer = json.loads(pathlib.Path("answer.json").read_text(encoding="utf-8"))
@@ -161,12 +161,12 @@ def check(program, seed):
         ordered[pool.name] = max(n, today)
         assert own["nodes_to_add"] == ordered[pool.name] - today, screen
         assert own["autoscaler_max"] == (pool.most * zones or None), screen
-        too_low = f"for {pool.name} is too low" if len(pools) > 1 else "is too low"
-        assert (too_low in screen) == (0 < pool.most * zones < n), screen
-        if len(pools) > 1 and n > today:
-            assert re.search(rf" {n - today} (nodes? to the pool|to) {pool.name}|to 4 pools",
-                             screen.split(":")[0]), screen
-    settings = re.findall(r"--set (host\.whatIf\S+)", screen)
+        too_low = rf"for (the pool )?{pool.name} is too low"
+        assert bool(re.search(too_low, screen)) == (0 < pool.most * zones < n), screen
+        grown = rf"[Gg]row (the pool )?{pool.name} from {today} to {n} node"
+        assert bool(re.search(grown, screen)) == (n > today), screen
+    flags = re.search(r"To simulate the order, add:((?: --set \S+)*)", screen)
+    settings = flags[1].split()[1::2] if flags else []
     assert settings == (answer["order"] or {"set": []})["set"], screen
     if settings:
         assert not answer["passes"], screen

@@ -6,18 +6,22 @@
 
 As in pool_counts.py, each pool runs equal pods that select it. The seed chooses the form of
 the cluster (a dump, a host file or an eksctl file) and the question (zones, node types,
-replicas or none), so twelve seeds in a row cover all pairs. The laws are:
+replicas or none), so twelve seeds in a row cover all pairs. In every other dozen, the eksctl file
+has a group for each zone. In some pools, the disk holds fewer pods than the CPUs do. The laws are:
 
 - A row equals the answer to that alternative alone.
 - Each order and each saving passes when it is applied, and leaves no further one.
+- An order for groups in single zones passes if the eksctl file is edited as the screen says.
 - Neither the order of the values nor that of the objects in a dump changes the screen.
 - The screen, the JSON, the report and both decks have one headline.
 """
+import collections
 import html
 import json
 import math
 import pathlib
 import random
+import re
 import subprocess
 import sys
 from dataclasses import dataclass, replace
@@ -31,6 +35,8 @@ TYPES = {"m5.xlarge": (4, 16, 0, 0.192), "m5.2xlarge": (8, 32, 0, 0.384),
          "c5.2xlarge": (8, 16, 0, 0.34), "r5.xlarge": (4, 32, 0, 0.252),
          "g5.12xlarge": (48, 192, 4, None)}
 PLAIN_TYPES = list(TYPES)[:4]
+POD_DISK = 10  # GiB
+DISKS = [500, 500, 17, 28]  # GiB. All values leave room for what the kubelet takes.
 QUICK = ["-j", "1", "--years", "0.1", "--method", "crude"]
 
 
@@ -41,12 +47,14 @@ class Pool:
     count: int  # nodes in each zone
     mcpu: int  # of a pod. All values leave room for what the kubelet and DaemonSets take.
     gpus: int  # of a pod
+    disk: int
     pods: int = 0
     minimum: int = 0
 
     def per_node(self):
         cpus, _, gpus, _ = TYPES[self.type]
-        return gpus // self.gpus if self.gpus else cpus * 1000 // self.mcpu
+        return min(gpus // self.gpus if self.gpus else cpus * 1000 // self.mcpu,
+                   self.disk // POD_DISK)
 
     def least(self, zones):
         """The nodes that tolerate a zone outage, and respect the declared minimum."""
@@ -58,17 +66,23 @@ class Pool:
         return [] if self.name == "apps" else [taint]
 
     def labels(self):
-        return {"alpha.eksctl.io/nodegroup-name": self.name,
+        return {"alpha.eksctl.io/nodegroup-name": self.name, "pool": self.name,
                 "node.kubernetes.io/instance-type": self.type}
 
     def size(self):
         cpus, gib, gpus, _ = TYPES[self.type]
-        return {"cpu": cpus, "memory": f"{gib}Gi", "pods": 58, **({GPU: gpus} if gpus else {})}
+        return {"cpu": cpus, "memory": f"{gib}Gi", "pods": 58,
+                "ephemeral-storage": f"{self.disk}Gi", **({GPU: gpus} if gpus else {})}
+
+    def group(self, name, count, zones):
+        return {"name": name, "instanceType": self.type, "desiredCapacity": count,
+                "minSize": self.minimum, "volumeSize": self.disk, "availabilityZones": zones,
+                "labels": {"pool": self.name}, "taints": self.taints()}
 
     def spec(self):
-        resources = {"requests": {"cpu": f"{self.mcpu}m"},
+        resources = {"requests": {"cpu": f"{self.mcpu}m", "ephemeral-storage": f"{POD_DISK}Gi"},
                      "limits": {GPU: self.gpus} if self.gpus else {}}
-        return {"nodeSelector": {"alpha.eksctl.io/nodegroup-name": self.name},
+        return {"nodeSelector": {"pool": self.name},
                 "tolerations": self.taints(),
                 "containers": [{"name": "main", "image": "app", "resources": resources}]}
 
@@ -98,7 +112,7 @@ def random_pools(rng, zones, form, question):
     for name in names:
         pool = Pool(name, "g5.12xlarge" if name == "gpu" else rng.choice(PLAIN_TYPES),
                     rng.randint(1, 4), rng.choice([1500, 1800, 3000]),
-                    rng.randint(1, 2) if name == "gpu" else 0)
+                    rng.randint(1, 2) if name == "gpu" else 0, rng.choice(DISKS))
         pool.pods = rng.randint(2, min(24, pool.count * zones * pool.per_node()))
         pool.minimum = rng.randint(0, pool.count * zones) if form == "eksctl" else 0
         yield pool
@@ -108,6 +122,11 @@ def save(name, tree):
     if isinstance(tree, list):
         tree = {"apiVersion": "v1", "kind": "List", "items": tree}
     pathlib.Path(name).write_text(json.dumps(tree), encoding="utf-8")
+
+
+def save_groups(groups):
+    save("host.json", {"apiVersion": "eksctl.io/v1alpha5", "kind": "ClusterConfig",
+                       "metadata": {"name": "test"}, "managedNodeGroups": groups})
 
 
 def write_files(rng, pools, zones, form, question):
@@ -123,13 +142,11 @@ def write_files(rng, pools, zones, form, question):
             "apiVersion": "nines/v1", "kind": "Host", "zones": names,
             "nodePools": [{"name": pool.name, "count": pool.count, "capacity": pool.size(),
                            "labels": pool.labels(), "taints": pool.taints()} for pool in pools]})
+    elif form == "eksctl":
+        save_groups([pool.group(pool.name, pool.count * zones, names) for pool in pools])
     else:
-        save("host.json", {
-            "apiVersion": "eksctl.io/v1alpha5", "kind": "ClusterConfig",
-            "metadata": {"name": "test"}, "availabilityZones": names,
-            "managedNodeGroups": [{"name": pool.name, "instanceType": pool.type,
-                                   "desiredCapacity": pool.count * zones, "minSize": pool.minimum,
-                                   "taints": pool.taints()} for pool in pools]})
+        save_groups([pool.group(f"{pool.name}-{zone}", pool.count, [zone])
+                     for pool in pools for zone in names])
     save("load.json", [pool.deployment() for pool in designed])
     return ["load.json", "-f", "host.json"] if designed else ["host.json"]
 
@@ -146,7 +163,11 @@ def ask(program, *words):
 
 
 def counts(cluster):
-    return {pool["name"]: pool["nodes"] for pool in cluster["pools"]}
+    """The groups of one pool in different zones count together."""
+    nodes = collections.Counter()
+    for pool in cluster["pools"]:
+        nodes[pool["name"].split("-")[0]] += pool["nodes"]
+    return dict(nodes)
 
 
 def alternatives(rng, pools, zones, form, question):
@@ -196,6 +217,25 @@ def check_applied(program, files, decision):
             assert counts(answer["sizes"][0]) == counts(decision[key]), screen
 
 
+def check_followed(program, files, pools, screen, order):
+    """Edits the groups as the line Order says. Each stays in its zone."""
+    said = " ".join(screen.split("\nOrder ")[1].split())
+    groups = json.loads(pathlib.Path("host.json").read_text(encoding="utf-8"))["managedNodeGroups"]
+    for group in groups:
+        if change := re.search(rf" {group['name']} (?:from \d+ )?to (\d+) nodes?(?: of (\S+\w))?",
+                               said):
+            group["desiredCapacity"] = int(change[1])
+            group["instanceType"] = change[2] or group["instanceType"]
+    for pool in pools:
+        for name, zone, n in re.findall(
+                rf"reate the pool ({pool.name}-z0-(zone-\d)) with (\d+) nodes? in a new zone", said):
+            groups.append(pool.group(name, int(n), [zone]))
+    save_groups(groups)
+    after, answer = ask(program, *files)
+    assert answer["sizes"][0]["passes"], f"{screen}\nbut then:\n{after}"
+    assert counts(answer["sizes"][0]) == counts(order), f"{screen}\nbut then:\n{after}"
+
+
 def check_views(program, words, decision, has_report):
     said = f"{decision['headline']}: {decision['reason']}"
     commands = [["fleet"], ["report", "-O", "page.html"]]
@@ -212,6 +252,8 @@ def check(program, seed):
     form = ["dump", "host", "eksctl"][seed % 3]
     question = ["zones", "types", "replicas", None][seed % 4]
     zones = rng.randint(2, 3)
+    if form == "eksctl" and seed // 12 % 2 == 1:
+        form, zones = "zonal", 2  # A what-if that drops a zone would drop its groups.
     pools = list(random_pools(rng, zones, form, question))
     files = write_files(rng, pools, zones, form, question)
     flag, expected = alternatives(rng, pools, zones, form, question) if question else ("-q", {})
@@ -220,7 +262,7 @@ def check(program, seed):
     decision = answer["decision"]
     head = screen.split("\n\n")[0]
     assert " ".join(head.split()).startswith(f"{decision['headline']}: {decision['reason']}"), head
-    assert head.count("\n") < 3, head
+    assert head.count("\n") < 4, head  # The headline, and the reason for the exit code.
     if question:
         check_rows(program, files, flag, expected, decision["alternatives"])
         check_choice(decision["alternatives"], question, screen)
@@ -230,6 +272,8 @@ def check(program, seed):
     else:
         assert not decision["saving"], screen
     check_applied(program, files, decision)
+    if form == "zonal" and decision["order"]:
+        check_followed(program, files, pools, screen, decision["order"])
     write_files(rng, pools, zones, form, question)
     again = ask(program, *files, flag.format(",".join(reversed(expected))))[0]
     assert again == screen, f"{screen}\nbut in another order:\n{again}"

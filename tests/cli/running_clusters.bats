@@ -36,10 +36,9 @@ setup() {
 @test "the workloads of a dump are load, as their Pods request it" {
     objects dump.json 'workers, meshed, deployment("web"; 18; "500m"), deployment("off"; 0; "1")'
     sized 3 '.virtual_clusters == 0 and .requested_share.cpu == 0.75 and .nodes_needed.zone_loss == 9' "$dump"
-    nines fleet "$dump"
+    nines fleet "$dump" -v
     out_has "shop/web (not enough CPU)"
-    out_has "75% of the CPU"
-    out_has "one node in each zone"
+    out_has "75% of CPU"
 }
 
 @test "a running workload that is asked for requests the larger of its template and its Pods" {
