@@ -173,7 +173,7 @@ static void add_assumed_size(struct ha_capacity_decision *d, struct sim_arena *a
         if (size.words != NULL &&
             (kind == HA_SIZE_MACHINE || ha_rests_on_size(arena, row, kind))) {
             add_both(d, HA_IN_HEAD, TEXT("The counts assume %s.", size.words),
-                     TEXT("The counts assume %s; give yours as in --set %s.",
+                     TEXT("The counts assume %s; give the real size as in --set %s.",
                           size.words, ha_shell_word(size.setting).s));
             return;
         }
@@ -194,9 +194,6 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
         add_both(
             d, HA_IN_HEAD, "The nodes are taken as empty.",
             "The nodes are taken as empty: add -f pods.json, or --set host.usage=60%.");
-    }
-    for (enum ha_size_kind kind = 0; kind < HA_N_SIZE_KINDS; kind++) {
-        add_assumed_size(d, arena, kind);
     }
 }
 
@@ -370,6 +367,9 @@ void ha_capacity_list_lines(struct ha_capacity_decision *d, struct sim_arena *ar
     add_order(d, arena);
     add_saving(d, arena);
     add_warnings(d, arena);
+    for (enum ha_size_kind kind = 0; kind < HA_N_SIZE_KINDS; kind++) {
+        add_assumed_size(d, arena, kind);
+    }
     add_both(d, HA_LABEL_ASSUMPTIONS,
              ha_notes_brief(arena, ha_capacity_notes(arena, d, false)),
              ha_notes_brief(arena, d->notes));

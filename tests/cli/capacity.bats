@@ -351,7 +351,7 @@ holds_pods() {
         'addons: [{name: vpc-cni, configurationValues: "{"}]'; do
         eks "$cluster" 'instanceType: m5.large' nodeGroups
         nines fleet "$eks"
-        out_has "VPC CNI's default pod limit"
+        tr -s ' \n' ' ' <<<"$out" | grep -F "VPC CNI's default pod limit"
     done
 }
 

@@ -107,7 +107,7 @@ EOF
     nines fleet $single --tenants 12 --years 1 --method crude -j 1 -o json
     read -r fit down < <(jq -r '.sizes[0] | "\(.placed + .designs[0].more_fit) \([.zones[].stays_down] | max)"' <<<"$out")
     nines fleet $single --tenants 12 --years 1 --method crude -j 1 -v
-    out_has "fails, $down of 12 virtual clusters stay down"
+    grep -E "^  zone [abc]( +[0-9]+){2} +$down " <<<"$out"
     out_has "$((fit - 12)) more would fit"
     grep -E '^Assumptions +[A-Z0-9]' <<<"$out"
 }
