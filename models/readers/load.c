@@ -412,9 +412,10 @@ static int list_tenant(struct loader *ld)
                    : ha_budgets_beside_read(ld->layers, ld->design, ld->in.err);
     }
     code = code != 0 ? code : ha_store_read(ld->layers, ld->design, ld->in.err);
-    return code == 0 && ha_application_is_inside(ld->layers)
-               ? ha_application_finish(ld->layers, ld->request, ld->design, ld->in.err)
-               : code;
+    if (code == 0 && ha_application_is_inside(ld->layers)) {
+        code = ha_application_finish(ld->layers, ld->request, ld->design, ld->in.err);
+    }
+    return code != 0 ? code : ha_limit_ranges_check(ld->design, ld->in.err);
 }
 
 /* What a running cluster has for the workloads, which must have been listed. */
@@ -481,12 +482,8 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     if (code == 0) {
         code = override_catalog(&ld);
     }
-    if (code == 0) {
-        code = ha_outside_add(design, ld.host, err);
-    }
-    if (code == 0) {
-        code = ld.in.code;
-    }
+    code = code != 0 ? code : ha_outside_add(design, ld.host, err);
+    code = code != 0 ? code : ld.in.code;
     if (code == 0) {
         code = list_tenant(&ld);
         if (code == 0 && layers->store != NULL) { /* its disks are known only now */
@@ -495,7 +492,6 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
         }
         code = code != 0 ? code : read_existing(&ld);
         ha_fault_note(&code, ha_labels_check(design, err), err);
-        ha_fault_note(&code, ha_limit_ranges_check(design, err), err);
         if (request->is_variant || request->replicas > 0) {
             ha_quota_raise(design, ha_chart_of(layers->chart.minor).defaults);
         }

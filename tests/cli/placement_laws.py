@@ -111,8 +111,10 @@ def patched(seed, folder):
     if form:
         add_rule(rules, form, {"topologyKey": rng.choice([NODE, ZONE]), **selects})
     may_wait = form == "DoNotSchedule" and selects != selector(app)
-    old, new, host = folder / "old.yaml", folder / "new.yaml", folder / "nodes.yaml"
+    # The name of the file is that of the release, and so of its pods.
+    old, new, host = folder / "old/a.yaml", folder / "new/a.yaml", folder / "nodes.yaml"
     for path in old, new:
+        path.parent.mkdir()
         path.write_text(yaml.safe_dump(design))
     nines(*command, new, "--write")
     if new.read_text() == old.read_text():

@@ -127,6 +127,8 @@ ROWS
     ends 0 "$t/a.yaml" --set controlPlane.statefulSet.resources.limits.cpu=2000m
     ends 2 "$t/a.yaml" --set controlPlane.statefulSet.resources.limits.cpu=2001m
     err_has "a.yaml:1:51"
+    nines show "$t/a.yaml" --set controlPlane.statefulSet.resources.limits.cpu=3 -o json
+    jq -e '.verdict == "reject" and .stage == "start"' <<<"$out"
     ends 0 "$t/a.yaml" --set controlPlane.statefulSet.resources.limits.cpu=3 \
         --set policies.limitRange.enabled=false
 }

@@ -394,6 +394,7 @@ static void check(struct ha_lint *lint, const struct ha_design_request *request,
     const uint32_t end = only_start ? 0 : lint->n;
     const struct outcome all = try_fixes(lint, request);
     bool is_any_left_out = false;
+    bool may_depend = false;
 
     lint->loses_data |= !only_start && all.data_loss != NULL;
     for (uint32_t i = 0; i < end; i++) {
@@ -407,9 +408,13 @@ static void check(struct ha_lint *lint, const struct ha_design_request *request,
     const struct outcome none = try_fixes(lint, request);
 
     mark(lint, 0, lint->n, untried, NULL);
+    /* A finding that the files lack may come from a fix that is left out. */
+    for (uint32_t i = 0; is_any_left_out && i < end; i++) {
+        may_depend |= lint->finding[i].n_fixes > 0 && !none.is_found[i];
+    }
     /* Files that cannot run without their flags are never deployed without them. */
     if ((only_start && none.refusal != NULL) ||
-        (!is_any_left_out && objection(lint, &none, &all, 0, end) == NULL)) {
+        (!may_depend && objection(lint, &none, &all, 0, end) == NULL)) {
         return;
     }
     mark(lint, 0, lint->n, NULL, untried);
