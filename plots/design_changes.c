@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Fills the slide `changes` with the first screen's steps and caveats, in their plain
  * forms. The doubts of the screen's head are warnings here. */
-#include "plots/design_changes.h"
-
 #include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
 #include "plots/changes_slide.h"
+#include "plots/draw_charts.h"
 
 static void add_facts(struct plot_changes *changes, const struct ha_facts *facts,
                       enum ha_screen_label label)
@@ -18,16 +17,21 @@ static void add_facts(struct plot_changes *changes, const struct ha_facts *facts
     }
 }
 
-static const char *title_words(struct sim_arena *arena, uint32_t n_steps)
+/* The title has no count if there are further steps for the time until the cluster has
+ * changed, since the first slide does not count those. */
+static const char *title_words(struct sim_arena *arena, const struct ha_summary *s,
+                               uint32_t n_steps)
 {
     static const char *const count[] = {"Two", "Three", "Four", "Five", "Six", "Seven"};
 
     if (n_steps < 2) {
         return "One step leads to the recommended design";
     }
-    return sim_arena_printf(
-        arena, "%s steps lead to the recommended design",
-        n_steps - 2 < sizeof(count) / sizeof(*count) ? count[n_steps - 2] : "These");
+    return sim_arena_printf(arena, "%s steps lead to the recommended design",
+                            n_steps <= s->n_fixes + 1 &&
+                                    n_steps - 2 < sizeof(count) / sizeof(*count)
+                                ? count[n_steps - 2]
+                                : "These");
 }
 
 int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
@@ -56,7 +60,7 @@ int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
         s->recommended->row->written != s->current->row->written) {
         plot_changes_add(&changes, (struct plot_change){.text = s->headline});
     }
-    changes.title = title_words(&arena, changes.n);
+    changes.title = title_words(&arena, s, changes.n);
     add_facts(&changes, &facts, HA_LABEL_MIGRATION);
     for (uint32_t i = 0; i < head.n; i++) {
         plot_changes_add(&changes,

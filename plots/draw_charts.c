@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include "models/text/file.h"
-#include "plots/design_changes.h"
 #include "sim/check.h"
 
 #define PAGE_DESIGNS 8 /* rows of a chart in a page */

@@ -28,7 +28,6 @@ struct bars {
     uint32_t n;
     struct bar bar[2 * HA_N_OUTCOMES];
     double longest_s;
-    bool has_pause;
 };
 
 /* A wait that never ends is drawn as long as a drill lasts. */
@@ -68,7 +67,6 @@ static void add_bar(struct bars *b, struct bar bar)
 
     b->bar[b->n++] = bar;
     b->longest_s = drawn_s(fmax(b->longest_s, fmax(own_s, end_s(bar.row, bar.kind))));
-    b->has_pause |= own_s > 0;
 }
 
 static struct bars list_bars(const struct plot_designs *d)
@@ -234,7 +232,7 @@ bool plot_chart_failover(const struct plot_designs *shown, struct plot_chart *ch
     const struct plot_axis axis = plot_axis_linear(b.longest_s);
     struct plot_row row[2 * HA_N_OUTCOMES];
 
-    chart->has_finding = b.has_pause;
+    chart->has_finding = b.longest_s > 0;
     put_title(d, chart);
     for (uint32_t i = 0; i < b.n; i++) {
         row[i] = row_of(d, &b.bar[i], &axis);

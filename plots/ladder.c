@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* How many nines has each design on average, and how far is the next? */
-#include <string.h>
-
 #include "plots/shown_designs.h"
 #include "plots/levels.h"
 
@@ -16,39 +14,19 @@ bool plot_chart_ladder(const struct plot_designs *d, struct plot_chart *chart)
     const double year_s = d->advised->finding.result->year_s;
     struct plot_row row[PLOT_MOST_DESIGNS];
     struct plot_level level[PLOT_MOST_DESIGNS] = {{0}};
-    uint32_t best = 0;
-    uint32_t worst = 0;
+    const struct plot_level own =
+        plot_level_of(d->advised->downtime_s, d->advised->downtime_s);
 
     for (uint32_t i = 0; i < d->n; i++) {
         level[i] = plot_level_of(d->row[i]->downtime_s, d->row[i]->downtime_s);
         row[i] = plot_design_row(d, d->row[i]);
         row[i].text = plot_with_verdict(d, d->row[i], nines_words(&level[i], year_s).s);
         row[i].text_color = plot_verdict_color(d->row[i]);
-        best = level[i].value_s < level[best].value_s ? i : best;
-        worst = level[i].value_s > level[worst].value_s ? i : worst;
     }
-    for (uint32_t i = 0; i < d->n; i++) { /* noise must not name another design */
-        if (d->row[i] == d->advised &&
-            strcmp(nines_words(&level[i], year_s).s,
-                   nines_words(&level[best], year_s).s) == 0) {
-            best = i;
-        }
-    }
-    const struct ha_name most = nines_words(&level[best], year_s);
-    const struct ha_name least = nines_words(&level[worst], year_s);
     const struct plot_axis axis = plot_levels_axis(level, d->n, year_s, true);
 
-    if (d->n == 1 || strcmp(most.s, least.s) == 0) {
-        plot_headline(chart, "On average, %s has %s",
-                      d->n == 1 ? plot_design_words(d, d->advised).s : "each design",
-                      most.s);
-    } else if (plot_is_better(d, d->row[best], d->row[worst])) {
-        plot_headline(chart, "On average, %s with %s and %s with %s", most.s,
-                      plot_design_words(d, d->row[best]).s, least.s,
-                      plot_design_words(d, d->row[worst]).s);
-    } else {
-        plot_headline(chart, "On average, the designs have %s to %s", least.s, most.s);
-    }
+    plot_headline(chart, "On average, the service has %s with %s",
+                  nines_words(&own, year_s).s, plot_design_words(d, d->advised).s);
     plot_designs_subline(d, chart,
                          "Each nine is a tenth of the downtime. An SLO also asks that "
                          "nearly all single periods keep the error budget.");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plots/layout.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <stdarg.h>
 #include <string.h>
@@ -13,7 +14,6 @@
 #define FOOT_PX        12
 #define HEAD_PX        20 /* those of the other headlines */
 #define SMALL_HEAD_PX  16
-#define LEAST_TEXT_PX  11
 #define WIDE_MARGIN_PX 36
 #define CORNER_PX      6
 #define BOLD_FACTOR    1.1
@@ -129,10 +129,11 @@ static struct ha_name without_middle(const char *text, struct plot_font font,
 }
 
 /* Where a line of at most `length` bytes ends: before its last space, or else after a
- * hyphen or slash. An amount stays whole. */
+ * hyphen or slash. An amount stays whole, and a number stays with its noun. */
 static size_t find_break(const char *text, size_t length)
 {
     size_t end = length;
+    bool has_space = false;
 
     for (size_t i = 1; i < length; i++) {
         end = text[i] == '-' || text[i] == '/' ? i + 1 : end;
@@ -140,7 +141,11 @@ static size_t find_break(const char *text, size_t length)
     for (size_t i = 0; i <= length;) {
         const size_t n = ha_amount_length(text + i);
 
-        end = i > 0 && text[i] == ' ' ? i : end;
+        if (i > 0 && text[i] == ' ' &&
+            !(has_space && isdigit((unsigned char)text[i - 1]))) {
+            end = i;
+            has_space = true;
+        }
         i += n > 0 ? n : 1;
     }
     return end;
@@ -190,17 +195,6 @@ struct plot_lines plot_wrap_evenly(const char *text, struct plot_font font,
     return lines;
 }
 
-struct plot_font plot_fit(const char *text, struct plot_font font, double width_px,
-                          uint32_t most)
-{
-    font.size = size_of(font);
-    while (font.size > LEAST_TEXT_PX &&
-           plot_wrap(text, font, width_px, most + 1).n > most) {
-        font.size--;
-    }
-    return font;
-}
-
 void plot_label(struct plot_chart *chart, double x, double y, struct plot_font font,
                 const char *text)
 {
@@ -234,16 +228,16 @@ static void put_lines(struct plot_chart *chart, struct plot_font font,
     chart->top += height_px + 6;
 }
 
-void plot_paragraph(struct plot_chart *chart, struct plot_font font, const char *text,
-                    uint32_t most)
+/* Places a text, which may be NULL. */
+static void put_paragraph(struct plot_chart *chart, struct plot_font font,
+                          const char *text)
 {
-    const double width_px = chart->width - 2 * chart->margin;
+    if (text != NULL) {
+        const struct plot_lines lines = plot_wrap_evenly(
+            text, font, chart->width - 2 * chart->margin, PLOT_MOST_LINES);
 
-    font = plot_fit(text, font, width_px, most);
-
-    const struct plot_lines lines = plot_wrap(text, font, width_px, most);
-
-    put_lines(chart, font, &lines);
+        put_lines(chart, font, &lines);
+    }
 }
 
 /* A title of two lines reads best if it breaks after a comma or a colon. A very long
@@ -284,13 +278,9 @@ void plot_title(struct plot_chart *chart, const char *title, const char *subtitl
     chart->n_words = plot_count_words(title) + plot_count_words(subtitle);
     chart->top += 10;
     put_slide_title(chart, title);
-    if (subtitle != NULL) {
-        const struct plot_font font = {.size = LARGE_TEXT_PX, .color = CHART_QUIET};
-        const struct plot_lines lines =
-            plot_wrap_evenly(subtitle, font, chart->width - 2 * chart->margin, 3);
-
-        put_lines(chart, font, &lines);
-    }
+    put_paragraph(chart,
+                  (struct plot_font){.size = LARGE_TEXT_PX, .color = CHART_QUIET},
+                  subtitle);
     chart->top += 6;
 }
 
@@ -325,16 +315,13 @@ void plot_headline(struct plot_chart *chart, const char *fmt, ...)
     va_start(ap, fmt);
     vsnprintf(chart->headline, sizeof(chart->headline), fmt, ap);
     va_end(ap);
-    plot_paragraph(chart, (struct plot_font){.size = size, .is_bold = true},
-                   chart->headline, PLOT_MOST_LINES);
+    put_paragraph(chart, (struct plot_font){.size = size, .is_bold = true},
+                  chart->headline);
 }
 
 void plot_subline(struct plot_chart *chart, const char *text)
 {
-    if (text != NULL) {
-        plot_paragraph(chart, (struct plot_font){.size = 13, .color = CHART_QUIET},
-                       text, PLOT_MOST_LINES);
-    }
+    put_paragraph(chart, (struct plot_font){.size = 13, .color = CHART_QUIET}, text);
 }
 
 void plot_key(struct plot_chart *chart, unsigned color, const char *text)

@@ -117,10 +117,6 @@ struct plot_lines plot_wrap(const char *text, struct plot_font font, double widt
 struct plot_lines plot_wrap_evenly(const char *text, struct plot_font font,
                                    double width_px, uint32_t most);
 
-/* Returns the font, made smaller if plot_wrap would otherwise cut the text. */
-struct plot_font plot_fit(const char *text, struct plot_font font, double width_px,
-                          uint32_t most);
-
 /* Places a line of text; y is its middle. */
 void plot_label(struct plot_chart *chart, double x, double y, struct plot_font font,
                 const char *text);
@@ -142,10 +138,6 @@ void plot_foot(struct plot_chart *chart, const char *text);
 
 /* Places the foot, once the chart has its height. Only chart_files.c calls this. */
 void plot_place_foot(struct plot_chart *chart);
-
-/* Places a text of at most `most` lines. */
-void plot_paragraph(struct plot_chart *chart, struct plot_font font, const char *text,
-                    uint32_t most);
 
 /* Places the headline, which states the finding. */
 void plot_headline(struct plot_chart *chart, const char *fmt, ...)

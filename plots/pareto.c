@@ -87,29 +87,6 @@ static void collect(const struct plot_designs *d, struct picture *p)
 
 /* ---- words ---- */
 
-static void say_finding(const struct plot_designs *d, const struct picture *p,
-                        struct plot_chart *chart)
-{
-    const struct ha_advice_row *row = d->advised;
-    bool has_cheaper = false; /* that meets the SLO: then it is not the reason */
-
-    for (uint32_t i = 0; i < p->n; i++) {
-        has_cheaper |= p->dot[i].row->verdict == HA_SLO_MET &&
-                       p->dot[i].usd_month < usd_of(d, p, row) - HA_LEAST_USD;
-    }
-    if (row->verdict == HA_SLO_MET && !has_cheaper) {
-        plot_headline(chart, "%s/mo is enough for %s%%, with %s",
-                      ha_money(usd_of(d, p, row)).s, d->decision->slo.text,
-                      plot_design_words(d, row).s);
-    } else {
-        plot_headline(chart, "For %s/mo, downtime is %s/yr with %s",
-                      ha_money(usd_of(d, p, row)).s, plot_downtime_words(row).s,
-                      plot_design_words(d, row).s);
-    }
-    plot_subline(chart,
-                 ha_option_words(d->decision, &(struct ha_table_layout){0}).plain);
-}
-
 static unsigned color_of(const struct plot_designs *d, const struct dot *dot)
 {
     static const unsigned color[] = {[HA_SLO_MET] = CHART_GOOD,
@@ -301,7 +278,10 @@ bool plot_chart_pareto(const struct plot_designs *d, struct plot_chart *chart)
         return false;
     }
     collect(d, &p);
-    say_finding(d, &p, chart);
+    plot_headline(chart, "For %s/mo, downtime is %s/yr with %s",
+                  ha_money(usd_of(d, &p, d->advised)).s,
+                  plot_downtime_words(d->advised).s,
+                  plot_design_words(d, d->advised).s);
     plot_designs_subline(d, chart,
                          "Average downtime per year against cost. A line joins the "
                          "designs that are better than all cheaper ones.");

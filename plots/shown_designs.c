@@ -131,20 +131,20 @@ struct plot_row plot_design_row(const struct plot_designs *d,
 struct ha_name plot_design_words(const struct plot_designs *d,
                                  const struct ha_advice_row *row)
 {
+    const struct ha_name name = ha_short(plot_decided(d, row)->name, MOST_NAME);
+    const bool is_list = strpbrk(name.s, ",:") != NULL; /* "replicas: 1, zones: 3" */
+
     if (row->is_sole) {
         return plot_words("the %s design", row->is_fixed ? "recommended" : "current");
     }
     /* A proposal's name is long, and begins like that of the design that it
      * completes. */
-    if (d->advised->is_proposed && plot_is_recommended(d, row)) {
+    if ((row->is_proposed || is_list) && plot_is_recommended(d, row)) {
         return plot_words("the recommended design");
     }
     if (d->advised->is_proposed && plot_decided(d, row)->is_current) {
         return plot_words("the current design");
     }
-    const struct ha_name name = ha_short(plot_decided(d, row)->name, MOST_NAME);
-    const bool is_list = strpbrk(name.s, ",:") != NULL; /* "replicas: 1, zones: 3" */
-
     return is_list ? plot_words("“%s”", name.s) : name;
 }
 

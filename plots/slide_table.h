@@ -20,7 +20,7 @@
 
 #include "plots/layout.h"
 
-#define PLOT_PAD_PX 12 /* from the edge of a table to its texts, and between columns */
+#define PLOT_PAD_PX 12 /* from the edge of a table to its texts */
 
 /* A text with a smaller note below it, such as "3 replicas" and "current". */
 struct plot_cell {

@@ -3,7 +3,7 @@
  * The decision on one slide, to be read in ten seconds: the recommendation as its
  * title, one sentence below it, and the table of the first screen with all its rows.
  *
- * The table takes the first of a few styles in which it fits. The picture of the members
+ * The table tries a few styles. The picture of the members
  * gives way first, and then the second line of each cell. Text never gets smaller than
  * 16 points, so a slide with very many rows grows taller.
  *
@@ -18,6 +18,7 @@
 #include "plots/shown_designs.h"
 #include "plots/slide_table.h"
 
+#define GAP_PX        16 /* between two columns */
 #define LEAST_BAR_PX  36
 #define MOST_BAR_PX   170
 #define MOST_NAME_PX  330
@@ -32,10 +33,15 @@ static const struct style {
     bool has_members, is_large;
     bool has_notes; /* A cell may have a second line. */
     bool wraps_names;
-} styles[] = {{true, true, true, false},   {true, false, true, false},
-              {true, false, true, true},   {false, true, true, false},
-              {false, true, true, true},   {false, false, true, true},
-              {false, false, false, true}, {false, false, false, false}};
+} styles[] = {
+    {.has_members = true, .is_large = true, .has_notes = true},
+    {.has_members = true, .is_large = true, .has_notes = true, .wraps_names = true},
+    {.has_members = true, .has_notes = true, .wraps_names = true},
+    {.is_large = true, .has_notes = true, .wraps_names = true},
+    {.has_notes = true, .wraps_names = true},
+    {.wraps_names = true},
+    {.wraps_names = false},
+};
 #define N_STYLES (sizeof(styles) / sizeof(*styles))
 
 struct table {
@@ -48,7 +54,7 @@ struct table {
     double column_px[HA_N_COLUMNS]; /* It is 0 for a column that is not shown. */
     double head_px, rows_px;        /* the least heights */
     double longest_s;               /* of the bars */
-    bool has_columns;               /* No column that is_needed is left out. */
+    bool is_too_wide;
 };
 
 /* ---- cells ---- */
@@ -163,18 +169,9 @@ static double measure_column(const struct table *t, enum ha_column_kind k)
         px = fmax(px, k == HA_COLUMN_DOWNTIME ? LEAST_BAR_PX + 6 + cell.lines.width_px
                                               : plot_cell_px(t->chart, &cell));
     }
-    return PLOT_PAD_PX +
+    return GAP_PX +
            fmax(px, plot_heading_lines(t->chart, heading_px(t, k), heading_of(t, k))
                         .width_px);
-}
-
-/* An outcome may give way, because the failover has a slide of its own. A failure that is
- * the same in all rows is worth smaller text, but not the picture. */
-static bool is_needed(const struct table *t, enum ha_column_kind k)
-{
-    const enum ha_column_rank rank = t->s->column[k].rank;
-
-    return rank >= HA_RANK_FAILURE || (rank == HA_RANK_SAME && t->style.is_large);
 }
 
 /* The bars get the width that the columns leave. If there is none, the names wrap. */
@@ -197,19 +194,18 @@ static void share_width(struct table *t)
     }
     const struct ha_table_layout layout = ha_fit_table(t->s, &space);
 
-    t->has_columns = true;
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
         t->column_px[k] = space.width[k][layout.form[k]];
-        t->has_columns &= layout.form[k] != HA_FORM_NONE || !is_needed(t, k);
         n_columns += t->column_px[k] > 0;
         spare_px -= t->column_px[k];
     }
     const double more_px = fmin(fmax(spare_px / 2, 0), MOST_BAR_PX - LEAST_BAR_PX);
     const double each_px = fdim(spare_px, more_px) / n_columns;
 
-    t->has_columns &= spare_px >= space.usual - space.most;
+    t->is_too_wide = spare_px < space.usual - space.most;
     t->name_px += fmin(spare_px, 0);
-    t->members_px += each_px;
+    t->members_px += t->style.has_members ? each_px : 0;
+    t->name_px += t->style.has_members ? 0 : each_px;
     t->bar_px = LEAST_BAR_PX + more_px;
     t->column_px[HA_COLUMN_DOWNTIME] += more_px;
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
@@ -234,7 +230,7 @@ static struct table measure(const struct plot_designs *designs,
     struct table t = {chart, designs, s, style, .members = plot_members_of(s)};
 
     t.style.has_members &= t.members.width_px > 0;
-    t.members_px = t.style.has_members ? t.members.width_px + 2 * PLOT_PAD_PX : 0;
+    t.members_px = t.style.has_members ? t.members.width_px + GAP_PX : 0;
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         const struct plot_cell name = name_cell(&t, r, MOST_NAME_PX);
 
@@ -257,19 +253,46 @@ static struct table measure(const struct plot_designs *designs,
     return t;
 }
 
-/* Returns the table in the first style that fits, or else in the last one. */
+/* Returns what a table leaves out, as a number that orders the styles. A failure in which
+ * the rows differ counts more than the picture, and that more than a failure that is the
+ * same in all rows, or a name of three lines. Outcomes do not count, since the failover has a slide of its own. */
+static double count_omissions(const struct table *t)
+{
+    double sum = t->style.has_members ? 0 : HA_N_COLUMNS;
+
+    if (t->is_too_wide || (t->chart->shape == PLOT_SLIDE &&
+                           t->rows_px > plot_room_px(t->chart, t->head_px))) {
+        return HUGE_VAL;
+    }
+    for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
+        const enum ha_column_rank rank = t->s->column[k].rank;
+
+        if (t->column_px[k] == 0 && k != HA_COLUMN_AVAILABILITY) {
+            sum += rank >= HA_RANK_FAILURE ? 2 * HA_N_COLUMNS : rank == HA_RANK_SAME;
+        }
+    }
+    for (const struct ha_table_row *r = t->s->row; r < t->s->row + t->s->n; r++) {
+        sum += name_cell(t, r, t->name_px).lines.n > 2;
+    }
+    return sum;
+}
+
+/* Returns the table in the first style that leaves out least. If none fits, it has the
+ * last one. */
 static struct table choose_style(const struct plot_designs *designs,
                                  struct plot_chart *chart)
 {
-    for (size_t i = 0;; i++) {
+    struct table best = measure(designs, chart, styles[N_STYLES - 1]);
+
+    for (size_t i = N_STYLES - 1; i-- > 0;) {
         const struct table t = measure(designs, chart, styles[i]);
 
-        if (i + 1 == N_STYLES || chart->shape == PLOT_PHONE ||
-            (t.has_columns && (chart->shape == PLOT_PAGE ||
-                               t.rows_px <= plot_room_px(chart, t.head_px)))) {
-            return t;
+        if (isfinite(count_omissions(&t)) &&
+            count_omissions(&t) <= count_omissions(&best)) {
+            best = t;
         }
     }
+    return best;
 }
 
 /* ---- drawing ---- */
@@ -282,8 +305,8 @@ static void put_cells(const struct table *t, const struct ha_table_row *r, doubl
 
     if (r == NULL) {
         plot_table_heading(chart, x, PLOT_LEFT, HEADING_PX, "Design");
-        plot_table_heading(chart, x + t->name_px + t->members_px / 2, PLOT_CENTER,
-                           t->members.width_px,
+        plot_table_heading(chart, x + t->name_px + (GAP_PX + t->members_px) / 2,
+                           PLOT_CENTER, t->members.width_px,
                            t->style.has_members ? t->members.heading.s : "");
     } else {
         const struct plot_cell name = name_cell(t, r, t->name_px);
@@ -291,13 +314,13 @@ static void put_cells(const struct table *t, const struct ha_table_row *r, doubl
         plot_cell_put(chart, x, y, &name);
     }
     if (r != NULL && t->style.has_members) {
-        plot_members_put(chart, &t->members, r, x + t->name_px + t->members_px / 2, y);
+        plot_members_put(chart, &t->members, r,
+                         x + t->name_px + (GAP_PX + t->members_px) / 2, y);
     }
     x += t->name_px + t->members_px;
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; x += t->column_px[k++]) {
         const bool has_bars = k == HA_COLUMN_DOWNTIME;
-        const double at =
-            x + (has_bars ? PLOT_PAD_PX : (PLOT_PAD_PX + t->column_px[k]) / 2);
+        const double at = x + (has_bars ? GAP_PX : (GAP_PX + t->column_px[k]) / 2);
 
         if (t->column_px[k] == 0) {
             continue;
@@ -389,7 +412,8 @@ bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *c
     } else {
         snprintf(chart->headline, sizeof(chart->headline), "%s", d->summary->headline);
     }
-    struct table t = choose_style(designs, chart);
+    struct table t = chart->shape == PLOT_PHONE ? measure(designs, chart, styles[0])
+                                                : choose_style(designs, chart);
 
     plot_table_begin(chart);
     for (uint32_t i = 0; i < t.s->n && chart->shape == PLOT_PHONE; i++) {

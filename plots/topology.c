@@ -253,8 +253,7 @@ static void put_title(const struct plot_designs *d, const struct panel *panel,
     }
     const struct ha_name title =
         plot_words("%s%s", when, plot_decided(d, panel->row)->name);
-    const struct plot_font bold = plot_fit(
-        title.s, (struct plot_font){.size = 15, .is_bold = true}, box.width, 1);
+    const struct plot_font bold = {.is_bold = true};
     const struct plot_lines name = plot_wrap(title.s, bold, box.width, 1);
     const struct ha_name quorum =
         plot_words("; %s needs %u of its %u members", ha_short(p->counted->name, 12).s,
@@ -298,7 +297,6 @@ static void put_panels(const struct plot_designs *d, struct panel *panel, uint32
         (double)(chart->width - 2 * CHART_MARGIN_PX + PANEL_GAP_PX) / n_across;
     double around_px = TITLE_PX + 6;
     double zones_px = 0;
-    double roomy_px = 0;
     double regions_px = 0;
 
     for (uint32_t i = 0; i < n; i++) {
@@ -306,25 +304,21 @@ static void put_panels(const struct plot_designs *d, struct panel *panel, uint32
         regions_px = fmax(regions_px, bands_px(&panel[i]));
         around_px = panel[i].note.s[0] != '\0' ? TITLE_PX + NOTE_PX : around_px;
         for (uint32_t z = 0; z < panel[i].n_zones; z++) {
-            zones_px = fmax(zones_px,
-                            plot_zone_px(&panel[i].placement, panel[i].zone[z], false));
-            roomy_px = fmax(roomy_px,
-                            plot_zone_px(&panel[i].placement, panel[i].zone[z], true));
+            zones_px =
+                fmax(zones_px, plot_zone_px(&panel[i].placement, panel[i].zone[z]));
         }
     }
     const double room_px =
         chart->shape == PLOT_SLIDE
             ? fmax(plot_room_px(chart, 0) - around_px - regions_px, LEAST_HIGH_PX)
             : PAGE_ZONE_PX;
-    const bool is_roomy = chart->shape == PLOT_SLIDE && roomy_px <= room_px;
 
-    zones_px = regions_px + (is_roomy ? roomy_px : fmin(zones_px, room_px));
+    zones_px = regions_px + fmin(zones_px, room_px);
     plot_area(chart, (zones_px + around_px) * n / n_across, 0);
     plot_block(chart, "boxes", "x y width height colour kind name radius");
     for (uint32_t i = 0; i < n; i++) {
         const uint32_t line = i / n_across;
 
-        panel[i].placement.is_roomy = is_roomy;
         put_panel(
             d, &panel[i], chart,
             (struct plot_box){CHART_MARGIN_PX + (i % n_across) * pitch_px,

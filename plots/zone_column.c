@@ -6,7 +6,6 @@
  */
 #include "plots/zone_column.h"
 
-#include <math.h>
 #include <string.h>
 
 #include "models/kube/kube_plan.h"
@@ -16,7 +15,6 @@
 #define FOOT_PX    40 /* two lines: its share of the quorum, and what its loss does */
 #define IDLE_PX    34 /* small boxes and their number */
 #define NAMED_PX   46 /* a node with its name */
-#define ROOMY_PX   66 /* at most, where there is room */
 #define FLAT_PX    28 /* one without */
 #define POD_PX     18
 #define SQUARE_PX  12 /* a pod without its word; an idle node */
@@ -99,11 +97,11 @@ static uint32_t count_nodes(const struct ha_host *host, uint32_t zone)
     return n;
 }
 
-double plot_zone_px(const struct plot_placement *p, uint32_t zone, bool is_roomy)
+double plot_zone_px(const struct plot_placement *p, uint32_t zone)
 {
     const uint32_t n = list_busy(p, zone).n;
 
-    return HEAD_PX + n * (is_roomy ? ROOMY_PX : NAMED_PX) +
+    return HEAD_PX + n * NAMED_PX +
            (count_nodes(&p->design->host, zone) > n ? IDLE_PX : 0) + FOOT_PX;
 }
 
@@ -182,17 +180,14 @@ static bool is_spot(const struct ha_host *host, const char *name)
 static void put_node(struct plot_chart *chart, const struct plot_placement *p,
                      const char *name, struct plot_box box)
 {
-    const double more_px = fmax(box.height - NAMED_PX, 0);
-    struct plot_box line = {box.x + PAD_PX,
-                            box.y + box.height - POD_PX - 4 - 0.8 * more_px,
-                            box.width - 2 * PAD_PX, POD_PX + 0.6 * more_px};
+    struct plot_box line = {box.x + PAD_PX, box.y + box.height - POD_PX - 4,
+                            box.width - 2 * PAD_PX, POD_PX};
 
     const struct plot_font mark = {
         .size = CHART_SMALL_PX, .color = CHART_BAD_INK, .align = PLOT_RIGHT};
     const double mark_px =
         is_spot(&p->design->host, name) ? plot_text_px(" spot", mark) : 0;
-    const double y =
-        box.height > FLAT_PX ? box.y + 10 + 0.15 * more_px : box.y + box.height / 2;
+    const double y = box.height > FLAT_PX ? box.y + 10 : box.y + box.height / 2;
 
     plot_box_put(chart, box, CHART_PAPER, mark_px > 0 ? "spot-node" : "node", name);
     plot_label(chart, line.x + line.width, y, mark, mark_px > 0 ? "spot" : "");
@@ -264,14 +259,6 @@ static void put_foot(struct plot_chart *chart, const struct plot_placement *p,
                       : fitting("if it fails: stays up", "stays up", loss, box.width));
 }
 
-static double node_px(const struct plot_placement *p, uint32_t zone, double height_px)
-{
-    if (p->is_roomy) {
-        return ROOMY_PX;
-    }
-    return plot_zone_px(p, zone, false) <= height_px + 0.5 ? NAMED_PX : FLAT_PX;
-}
-
 void plot_zone_draw(struct plot_chart *chart, const struct plot_placement *p,
                     uint32_t zone, struct plot_box box)
 {
@@ -282,7 +269,8 @@ void plot_zone_draw(struct plot_chart *chart, const struct plot_placement *p,
     const struct plot_font head = {.size = 13, .is_bold = true};
     const struct plot_box inner = {box.x + PAD_PX, box.y, box.width - 2 * PAD_PX,
                                    box.height};
-    const double pitch_px = node_px(p, zone, box.height);
+    const double pitch_px =
+        plot_zone_px(p, zone) <= box.height + 0.5 ? NAMED_PX : FLAT_PX;
     const double room_px = box.height + 0.5 - HEAD_PX - FOOT_PX;
     uint32_t n_shown = busy.n < MOST_NODES ? busy.n : MOST_NODES;
 

@@ -21,11 +21,10 @@ struct plot_placement {
     struct plot_role role[HA_MOST_WORKLOADS]; /* of each workload */
     const struct ha_program *counted; /* each zone says how many of its pods it has */
     bool is_unnamed;                  /* its machines are not yet those of the user */
-    bool is_roomy;                    /* a slide has room for high nodes */
 };
 
 /* Returns the height that a zone needs to show the names of its nodes. */
-double plot_zone_px(const struct plot_placement *p, uint32_t zone, bool is_roomy);
+double plot_zone_px(const struct plot_placement *p, uint32_t zone);
 
 /* Draws a zone into a box, and writes rows of the block "boxes". */
 void plot_zone_draw(struct plot_chart *chart, const struct plot_placement *p,

@@ -328,4 +328,9 @@ void ha_summary_add_changes(const struct ha_decision *d, struct ha_summary *s)
         add_line(d, s, "On today's cluster,",
                  sentence(d, s, today.change, today.change + today.n, &file));
     }
+    for (uint32_t i = 0; i < today.n; i++) {
+        s->change[all.n + i].what = TEXT(
+            "On today's cluster, %s",
+            ha_step_name(d->arena, today.change[i].pattern, today.change[i].workloads));
+    }
 }

@@ -21,7 +21,8 @@ static const char *purpose_words(struct sim_arena *arena, const struct ha_summar
     const struct ha_table_row *now = s->current;
     const struct ha_table_row *then = s->marked != NULL ? s->marked : s->recommended;
 
-    if (then->row->tolerates > now->row->tolerates) {
+    if (then->row->tolerates > now->row->tolerates &&
+        then->row->tolerates <= HA_SURVIVES_ZONE) {
         return TEXT(" to tolerate %s", ha_failure_words(then->row->tolerates));
     }
     if (then->saved_s.is_known && then->saved_s.low > 0 &&
@@ -33,7 +34,7 @@ static const char *purpose_words(struct sim_arena *arena, const struct ha_summar
     return "";
 }
 
-/* If no designs are compared, a first step that changes the design is the decision. */
+/* If no designs are compared, a first step that is no free fix is the decision. */
 const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary *s,
                             const char *remedy, const char *design)
 {
@@ -43,8 +44,9 @@ const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary
 
     SIM_CHECK(d->named.n > 0);
     if (lead == NULL && n > 0 &&
-        (d->named.step[0]->finding == NULL || d->named.step[0] == d->by_hand ||
-         ha_is_resized(d, s->recommended->row))) {
+        (d->named.step[0]->finding == NULL ||
+         d->named.step[0]->usd_month >= HA_LEAST_USD ||
+         d->named.step[0] == d->by_hand || ha_is_resized(d, s->recommended->row))) {
         lead = d->named.step[0]->name;
         n--;
     }
