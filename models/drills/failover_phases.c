@@ -250,7 +250,8 @@ static struct ha_phases play(const struct ha_drill *drill,
 struct ha_failover ha_failover_split(const struct ha_target *target,
                                      const struct ha_outcomes *outcomes)
 {
-    struct ha_failover f = {.lost_pod = NULL};
+    struct ha_failover f = {0};
+    bool has_pod = false;
     struct ha_drill drill;
 
     if (!ha_outcome_open_drill(&drill, target)) {
@@ -269,8 +270,8 @@ struct ha_failover ha_failover_split(const struct ha_target *target,
         }
         SIM_CHECK(pause->program < target->design.n_programs);
         f.wait[kind] = play(&drill, pause, false);
-        if (f.lost_pod == NULL) {
-            f.lost_pod = drill.plan->program[pause->program].main->program->name;
+        if (!has_pod) {
+            has_pod = true;
             f.wait[HA_POD_RETURN] = play(&drill, pause, true);
         }
     }

@@ -50,9 +50,6 @@ struct ha_failover {
      * a pause has only zeros. The last entry, HA_POD_RETURN, is the wait for the lost
      * pod. */
     struct ha_phases wait[HA_N_OUTCOMES + 1];
-    /* Names the program in the lost pod, such as "etcd", or is NULL if no pod is
-     * lost. */
-    const char *lost_pod;
 };
 
 /* Returns the name of a wait in machine-readable output. */

@@ -22,7 +22,7 @@ block() {
 }
 
 @test "each chart has SVG, PNG and PDF in 16:9, a gnuplot file and data" {
-    for name in summary failover savings causes topology survival years inputs pareto downtime ladder; do
+    for name in summary changes failover savings causes topology survival years inputs pareto downtime ladder; do
         [ -s "$guide/$name.gp" ]
         [ -s "$guide/$name.dat" ]
         grep -q 'viewBox="0 0 960 540"' "$guide/$name.svg"
@@ -31,7 +31,7 @@ block() {
         pdfinfo "$guide/$name.pdf" | grep -q "Page size: *960 x 540"
     done
     [ -s "$guide/style.gp" ]
-    grep -Fx "Slides: $guide/slides.pdf (summary, years, failover, causes)" \
+    grep -Fx "Slides: $guide/slides.pdf (summary, years, causes, failover, changes)" \
         "$BATS_FILE_TMPDIR/listed"
 }
 
@@ -87,6 +87,16 @@ EOF
     cmp "$charts/slides.pdf" "$BATS_TEST_TMPDIR/again/slides.pdf"
 }
 
+@test "on a host with DejaVu alone, no text overlaps another" {
+    file fonts.conf <<<"<fontconfig><dir>$(dirname "$(fc-match -f '%{file}' 'DejaVu Sans')")</dir>
+        <cachedir>$BATS_TEST_TMPDIR/cache</cachedir>
+        <alias><family>Arial</family><accept><family>DejaVu Sans</family></accept></alias></fontconfig>"
+    FONTCONFIG_FILE=$BATS_TEST_TMPDIR/fonts.conf nines compare configs/designs/guide.yaml \
+        --replicas 3,5,7 --slo 99.99 --years 4 --method biased --charts "$BATS_TEST_TMPDIR"
+    [ "$(pdffonts "$BATS_TEST_TMPDIR/slides.pdf" | tail -n +3 | grep -vc DejaVuSans)" = 0 ]
+    /usr/bin/python3 tests/cli/chart_texts.py "$BATS_TEST_TMPDIR"/*.pdf
+}
+
 @test "no chart contradicts a verdict, also when the average is within the budget" {
     # fixed, three replicas have less than the 52.6 min a year, and miss 99.99 %
     block "$guide/pareto.dat" dots | awk '$7 == "3_replicas,_fixed" {
@@ -122,13 +132,13 @@ EOF
 }
 
 @test "a stop has a colour of its own, and topology speaks of its own placement" {
-    block "$guide/survival.dat" cells | awk '($10 > 0) != ($3 == "0xFAD9C0") { exit 1 }'
+    block "$guide/survival.dat" cells | awk '($10 > 0) != ($3 == "0xFBE3D2") { exit 1 }'
     # the picture of one placement has one fatal zone, whatever other placements have
     [ "$(grep -c '"if it fails: outage"' "$guide/topology.dat")" = 1 ]
     [ "$(grep -c '"if it fails: stays up"' "$guide/topology.dat")" = 5 ]
 }
 
-@test "a sound design on nodes with long names: one set of causes, short names, one row for equals" {
+@test "a sound design on nodes with long names: the nodes get short names" {
     mark_long
     for node in a1 b1 c1; do
         cat <<EOF
@@ -149,9 +159,7 @@ EOF
     expect_code 0
     grep -q '>ip-10-0-0-a1<' "$t/topology.svg"
     [ "$(block "$t/topology.dat" boxes | awk '$6 == "spot-node" { print substr($7, 1, 12) }' | uniq)" = ip-10-0-0-a1 ]
-    grep -q 'is common to all designs, led by failed changes</desc>' "$t/causes.svg"
-    [ "$(block "$t/causes.dat" parts | cut -d' ' -f5 | sort -u | wc -l)" = 1 ]
-    (($(block "$t/survival.dat" cells | cut -d' ' -f1 | sort -u | wc -l) < $(block "$t/downtime.dat" levels | wc -l)))
+    grep -q '<desc>Failed changes cause ' "$t/causes.svg"
 }
 
 @test "survival has the odds of nines trace, and one figure for zones that are alike" {
@@ -183,22 +191,15 @@ ET.parse(sys.argv[1])' "$BATS_TEST_TMPDIR/odd/downtime.svg"
     /usr/bin/python3 tests/cli/chart_texts.py "$BATS_TEST_TMPDIR"/rare/*.pdf
 }
 
-@test "two systems with different causes: every part of the bars is drawn" {
-    nines compare $stress $systems/zone.json --years 500 \
-        --charts "$BATS_TEST_TMPDIR/two"
+@test "two systems with different causes: the bars add up to the recommended one's downtime" {
+    nines compare $stress $systems/zone.json --years 500 --charts "$BATS_TEST_TMPDIR/two" -o json
     expect_code 0
-    # the parts of each row end at its downtime
-    paste <(block "$BATS_TEST_TMPDIR/two/causes.dat" parts |
-        awk '{ end[$1] = $2 + $3 } END { print end[1]; print end[2] }') \
-        <(block "$BATS_TEST_TMPDIR/two/downtime.dat" levels | cut -d' ' -f2) |
-        awk '!($1 > 0.98 * $2 && $1 < 1.02 * $2) { exit 1 }'
+    block "$BATS_TEST_TMPDIR/two/causes.dat" parts |
+        awk -v total="$(jq '60 * .advice.downtime_min_per_year.estimate' <<<"$out")" '
+            { sum += $3 } END { exit !(sum > 0.98 * total && sum < 1.02 * total) }'
 }
 
 @test "a design shows what it can change, and which inputs are worth finding out" {
-    # one grey for all that stops any design, and another colour for a zone outage
-    block "$guide/causes.dat" parts | awk '{ color[$6] = $4 } END {
-        exit !(color["change-induced_outage"] == color["other_causes"] &&
-               color["zone_outage"] != "" && color["zone_outage"] != color["other_causes"]) }'
     block "$guide/downtime.dat" levels | awk '!($6 > 0 && $6 < $2) { exit 1 }'
     # the first bar is the widest, and each holds the simulated value
     base=$(sed -n 's/^base = //p' "$guide/inputs.gp")

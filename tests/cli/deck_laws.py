@@ -40,7 +40,7 @@ def read_page(name, page, fonts):
     texts = [Text("".join(line.itertext()).strip(), *fonts[line.get("font")],
                   int(line.get("left")), int(line.get("top")) + int(line.get("height")) / 2)
              for line in page.iter("text")]
-    title = [text for text in texts if text.size == texts[0].size and text.middle < 100]
+    title = [text for text in texts if text.size >= 20 and text.middle < 100]
     subtitle = [text for text in texts if (text.size, text.colour) == (18, QUIET)
                 and text.left == title[0].left]
     lowest = max(text.middle for text in texts if text.size >= 16)
@@ -102,7 +102,7 @@ def values(tree, path=""):
             yield "s", abs(tree) * (60 if "min_per_year" in path else 1)
         elif "usd" in path:
             yield "usd", abs(tree)
-        elif re.search("share|availability|target", path):
+        elif re.search("share|availability|target|sure", path):
             yield "percent", 100 * tree
         else:
             yield "n", tree
@@ -141,7 +141,7 @@ def check_summary(page, summary, screen):
     """The slide has the rows of the screen, and each has the figures of its own JSON."""
     boxes = block("summary", "boxes")
     rules = [box for box in boxes if box["kind"] == "rule"]
-    table = screen.split("  DESIGN ")[1].split("\n\n")[0]
+    table = screen.split("\n  DESIGN ")[1].split("\n\n")[0]
     assert len(rules) == len(re.findall(r"^[> ] \S.*  \S", table, re.MULTILINE)), table
     check_figures(words(page.title), summary)
     for rule, end in zip(rules, [float(rule["y"]) for rule in rules[1:]] + [540]):
@@ -171,7 +171,8 @@ def check_failover(page, rows):
         check_figures(text.text, [row["outcomes"] for row in rows])
 
 
-def check_design_deck(names, advice, screen):
+def check_design_deck(names, answer, screen):
+    advice = answer["advice"]
     summary = advice["summary"]
     recommended = next(row for row in summary["rows"] if row["recommended"])
     order = ["summary", "years", "causes", "failover", "changes", "changes_2", "changes_3"]
@@ -186,7 +187,7 @@ def check_design_deck(names, advice, screen):
             check_failover(page, summary["rows"])
         elif page.name == "years":
             for text in page.title + page.body:
-                check_figures(text.text, summary, advice["slo"], page.name)
+                check_figures(text.text, summary, answer["designs"][0]["slo"])
         else:
             gains = [text for text in page.body if text.left > 400]
             check_figures(words(page.title, gains), summary, advice["steps"])
@@ -220,7 +221,7 @@ def check_design(program, seed):
         "--precision", "20%", "--replicas", rng.choice(["1,3", "3,5", "1,3,5"]),
         *rng.choice([[], ["--slo", "99.9"], ["--slo", "99.999"], ["--survive", "zone"],
                      ["--survive", "drain", "--slo", "99.95"]]))
-    check_design_deck(names, answer["advice"], screen)
+    check_design_deck(names, answer, screen)
 
 
 if __name__ == "__main__":

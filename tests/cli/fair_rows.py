@@ -95,19 +95,12 @@ def check_slides(summary):
     rows = printed_rows(summary["rows"], pathlib.Path("answer.md").read_text(encoding="utf-8"))
     marked = next(row["title"] for row in rows if row["recommended"])
     mark = "(recommended for now)" if "; until then" in summary["headline"] else "(recommended)"
-    for chart in ("causes", "downtime"):
-        data = pathlib.Path(f"charts/{chart}.dat").read_text(encoding="utf-8")
-        script = pathlib.Path(f"charts/{chart}.gp").read_text(encoding="utf-8")
-        if chart == "causes" and "\ngap = 0\n" in script:
-            continue  # no cause differs, so it has the causes of one design
-        shown = [row for row in rows
-                 if chart == "downtime" or row["recommended"] or
-                 not (row["proposed"] or "share a simulation" in data)]
-        assert all(row["title"] in data + script or row["name"] in data for row in shown), \
-            f"{chart} lacks a row"
-        labels = " ".join(re.findall(r'"([^"]*)"$', data, re.MULTILINE))  # a long one is wrapped
-        assert f"{marked} {mark}" in one_line(f"{data} {script} {labels}"), \
-            f"{chart} recommends another row"
+    lead, data = (pathlib.Path(f"charts/{chart}.dat").read_text(encoding="utf-8")
+                  for chart in ("summary", "downtime"))
+    assert all(f' rule "{row["title"]}"' in lead for row in rows), "summary lacks a row"
+    assert all(row["title"] in data or row["name"] in data for row in rows), "downtime lacks a row"
+    labels = " ".join(re.findall(r'"([^"]*)"$', data, re.MULTILINE))  # a long one is wrapped
+    assert f"{marked} {mark}" in one_line(f"{data} {labels}"), "downtime recommends another row"
 
 
 def check(program, seed):

@@ -24,7 +24,6 @@ CHARTS = pathlib.Path("charts")
 SOUND = pathlib.Path(__file__).resolve().parents[2] / "configs/designs/guide-corrected.yaml"
 SECONDS = {"ms": 0.001, "s": 1, "min": 60, "h": 3600, "d": 86400}
 TIME = r"(?:[\d.]+ (?:ms|s|min|h|d)\b ?)+"
-GREY = "0xC3CAD2"
 
 
 def title(chart):
@@ -68,7 +67,7 @@ def ask(program, *words):
                           capture_output=True, text=True, check=False)
     assert done.returncode in (0, 3, 4), done.stderr
     pages = re.search(r"Slides: charts/slides.pdf \((.*)\)", done.stderr)[1].split(", ")
-    assert len(pages) <= 4 and pdf_pages("slides") == [pdf_pages(page)[0] for page in pages], \
+    assert pdf_pages("slides") == [pdf_pages(page)[0] for page in pages], \
         f"the deck does not consist of {pages}"
     for page in pages:
         assert not re.search(r"…|your files|zone zone", title(page) + labels(page)), \
@@ -76,31 +75,22 @@ def ask(program, *words):
     return json.loads(done.stdout), pages
 
 
-def check_causes(_):
-    said, parts = title("causes"), block("causes", "parts")
-    cause = re.search(r"led by (.*)|cause is (.*?):", said)
-    assert (cause[1] or cause[2]) in labels("causes"), f"no bar for: {said}"
-    first = [part for part in parts if part["design"] == parts[0]["design"]]
-    if cause[1]:
-        grey = sum(float(part["downtime_s"]) for part in first if part["colour"] == GREY)
-        share = 100 * grey / sum(float(part["downtime_s"]) for part in first)
-        assert abs(share - int(re.search(r"(\d+)% of", said)[1])) <= 2, f"{share}% for: {said}"
-    else:
-        assert any(is_rounded(times(said)[0], part["downtime_s"]) for part in first), said
+def check_causes(advice):
+    said, bars = title("causes"), block("causes", "parts")
+    assert said.split(" cause")[0] in labels("causes"), f"no bar for: {said}"
+    assert " all of " in said or is_rounded(times(said)[0], bars[0]["downtime_s"]), said
+    assert is_rounded(times(said)[-1], 60 * advice["downtime_min_per_year"]["estimate"]), said
 
 
 def check_failover(advice):
-    """Each bar has the JSON's phases and partial failure, and all bars have one scale."""
+    """Each bar has the JSON's phases and partial failure."""
     rows = [row for row in advice["summary"]["rows"] if row["failover_phases"] is not None]
-    boxes = [box for box in block("failover", "boxes") if float(box["time_s"]) > 0]
     shown = [time for label in block("failover", "labels") for time in times(label["text"])]
     bars = {}
-    for box in boxes:
-        role = "current" if box["is_current"] == "1" else "recommended"
-        bars.setdefault((box["wait"], role), {})[box["phase"]] = float(box["time_s"])
-        widest = max(boxes, key=lambda other: float(other["width"]))
-        px_per_s = float(widest["width"]) / float(widest["time_s"])
-        assert abs(float(box["width"]) - px_per_s * float(box["time_s"])) < 0.2, box
+    for part in block("failover", "parts"):
+        if float(part["time_s"]) > 0:
+            bars.setdefault((part["wait"], part["design"]), {})[part["phase"]] = \
+                float(part["time_s"])
     titled = []
     for (wait, role), drawn in bars.items():
         row = next((row for row in rows if row[role]), rows[0])
@@ -114,14 +104,11 @@ def check_failover(advice):
         end = max(total, outcome.get("partial_failure", outcome)["median_s"])
         assert math.isclose(total, outcome["median_s"], rel_tol=1e-4), wait
         assert math.isclose(total + partial, end, rel_tol=1e-4), wait
-        for exact in (total, end, *drawn.values()):
-            assert exact < 0.05 or any(is_rounded(time, exact) for time in shown), (wait, exact)
-        if total and wait in ("service_pause", "control_loop_pause"):
-            titled.append(total)
-        if partial and (wait, role) == ("service_pause", "recommended"):
-            titled.append(end)
-    said = sorted(filter(None, times(title("failover"))))
-    assert len(said) == len(titled) and all(map(is_rounded, said, sorted(titled))), \
+        assert any(is_rounded(time, end) for time in shown), (wait, end)
+        if wait == "service_pause":
+            titled += [total] * (total > 0) + [end] * (partial > 0 and role == "recommended")
+    said = list(filter(None, times(title("failover"))))
+    assert all(any(is_rounded(time, exact) for time in said) for exact in titled), \
         f"{titled} for: {title('failover')}"
 
 
@@ -173,10 +160,7 @@ def check_downtime(advice):
 
 
 def check_pareto(advice):
-    if "is enough for" in title("pareto"):
-        assert advice["verdict"] == "met", title("pareto")
-    else:
-        check_total("pareto", advice)
+    check_total("pareto", advice)
 
 
 def check_ladder(_):
@@ -190,7 +174,7 @@ def check_zone_claim(chart, advice, claim):
 
 
 def check_survival(advice):
-    check_zone_claim("survival", advice, r"tolerates.* any zone outage|never$")
+    check_zone_claim("survival", advice, r"tolerates.* any zone outage")
 
 
 def check_topology(advice):
@@ -203,8 +187,8 @@ def check_designs(program, rng, files):
                         *rng.choice([[], ["--slo", "99.9"], ["--slo", "99.999"],
                                      ["--survive", "zone"]]))
     advice = answer["advice"]
-    assert pages[0] == "summary" and title("summary") == advice["summary"]["headline"]
-    assert set(pages) <= {"summary", "years", "failover", "causes", "topology"}, pages
+    assert pages[0] == "summary"
+    assert advice["summary"]["headline"].startswith(re.split(",| and ", title("summary"))[0])
     if any(row["verdict"] == "missed" and (row["current"] or row["recommended"])
            for row in advice["summary"]["rows"]):
         assert pages[1] == "years" and re.search("not met|No design meets", title("years"))

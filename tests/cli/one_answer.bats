@@ -74,7 +74,7 @@ setup() {
 @test "the slide names the migration of the recommended design" {
     mark_long
     nines compare "$tmp/default.yaml" --replicas 1,3 --survive node "${short[@]}" --charts "$tmp/charts"
-    grep '<text>.*create a new cluster' "$tmp/charts/summary.svg"
+    pdftotext "$tmp/charts/slides.pdf" - | tr '\n' ' ' | grep 'create a new cluster'
 }
 
 @test "plan takes a step that needs a migration only if it meets the SLO" {

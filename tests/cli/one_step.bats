@@ -127,15 +127,15 @@ END
     holds '.advice.design == "5 nodes in 3 zones"'
 }
 
-@test "a slide has no flags or lines of files, and its two-line key overprints nothing" {
+@test "no slide has flags or lines of files, and none overprints a text" {
     mark_long
     members
     echo 'controlPlane: {coredns: {enabled: true}}' >"$tmp/one.yaml"
     nines compare "$tmp/one.yaml" "$tmp/members.yaml" configs/designs/guide.yaml \
         configs/designs/external-etcd.yaml --years 4 --method biased -j 1 --charts "$tmp/charts"
     out_has '(one.yaml:1)'
-    refute grep -E -- '--[a-z]|\.yaml:|catalog\.' <(sed -n '/^# labels:/,$p' "$tmp/charts/summary.dat")
-    python3 tests/cli/chart_texts.py "$tmp/charts/summary.pdf"
+    refute grep -E -- '--[a-z]|\.yaml:|catalog\.' <(pdftotext "$tmp/charts/slides.pdf" -)
+    python3 tests/cli/chart_texts.py "$tmp/charts/slides.pdf"
 }
 
 @test "fixes that change no column have no row, except in the JSON" {

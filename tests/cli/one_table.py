@@ -5,7 +5,7 @@
     one_table.py PROGRAM FIRST_SEED LAST_SEED
 
 The seeds go through hosts with one, two and three zones. Each change of the patch is named on
-the screen and on the lead slide, a figure is equal in all formats, the required failure has its
+the screen and on the last slides, a figure is equal in all formats, the required failure has its
 column everywhere, and renaming the zones does not change how long their outage lasts.
 """
 import html
@@ -17,7 +17,7 @@ import subprocess
 import sys
 
 from followed_advice import block_yaml, main, random_application, random_host, random_vcluster
-from honest_slides import block
+from honest_slides import CHARTS, block
 
 HEADINGS = {"node": "If a node fails", "zone": "If a zone fails",
             "drain": "If a node fails in a drain"}
@@ -78,11 +78,12 @@ def shortened(cells):
     return [cell.replace(" risk)", ")").removesuffix(" + licence") for cell in cells]
 
 
-def check_changes(advice, screen, slide):
+def check_changes(advice, screen):
     headline = advice["summary"]["headline"]
     on_screen = "".join(re.findall(r"^Steps .*\n(?: .*\n)*", screen, re.MULTILINE))
-    on_slide = re.split(" (?:Migration|Why|Risk|Warning|Uncertainty) ",
-                        slide.partition(" Steps ")[2])[0]
+    on_slide = " ".join(label["text"] for page in sorted(CHARTS.glob("changes*.dat"))
+                        for label in block(page.stem, "labels"))
+    on_slide = re.split(" (?:Migration|Warning|Option|Assumptions:) ", on_slide)[0]
     for setting in advice["set"]:
         words = [NAMES[key] for key in NAMES if re.search(key, setting.split("=")[0])]
         assert words, f"this test does not know {setting}"
@@ -129,7 +130,7 @@ def check(program, seed):
     slide = " ".join(label["text"] for label in block("summary", "labels"))
     chart = next(svg for svg in read("answer.html").split("<svg") if 'id="summary_' in svg)
     report = " ".join(html.unescape(re.sub("<[^>]*>", " ", chart.split("</svg>")[0])).split())
-    check_changes(json.loads(read("answer.json"))["advice"], screen, slide)
+    check_changes(json.loads(read("answer.json"))["advice"], screen)
     check_figures(screen, [slide, report],
                   [HEADINGS[failure]] if failure else [])
     check_renaming(program, host)

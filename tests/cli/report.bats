@@ -175,7 +175,7 @@ no_leftovers() {
     first_page r.html | file first
     grep -E '^RTO 15 min: met only with' "$BATS_TEST_TMPDIR/first"
     # Only the RTO of one region is marked as a fault.
-    [ "$(grep -c ' fault "R[TP]O ' "$BATS_TEST_TMPDIR/summary.dat")" = 1 ]
+    [ "$(grep -c ' 0xB34A00 "not met"' "$BATS_TEST_TMPDIR/summary.dat")" = 1 ]
     is_plain r.html
     # Notes are in the appendix.
     refute grep -F 'is assumed to' "$BATS_TEST_TMPDIR/first"

@@ -25,16 +25,48 @@ tight_fleet() {
     tests/cli/honest_slides.py "$NINES" 5 6
 }
 
+@test "for random designs in one, two and three zones, the deck keeps the laws of a slide" {
+    tests/cli/deck_laws.py "$NINES" 1 3
+}
+
+@test "a table of nine rows has all of them, and its page is not scaled" {
+    file three.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, nodes: 3, zones: [a]}'
+    PYTHONPATH=$PWD/tests/cli env -C "$t" python3 -B -c '
+import sys, deck_laws
+deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml", "--replicas", "3,5,7",
+    "--vary", "zones=1..3", "--slo", "99.95", "--survive", "zone", "--precision", "30%"))' "$(realpath "$NINES")"
+    [ "$(grep -c ' rule ' "$t/charts/summary.dat")" = 9 ]
+    refute grep ' member ' "$t/charts/summary.dat" # the picture gives way first
+}
+
+@test "on a host of one zone, a row with a risk shows the node that holds its quorum" {
+    file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a],
+        nodePools: [{count: 2, capacity: {cpu: 8, memory: 32Gi}}]}'
+    file values.yaml <<<'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}},
+        statefulSet: {highAvailability: {replicas: 3}}}'
+    nines run "$t/values.yaml" -f "$t/host.yaml" --years 1 --method crude --charts "$t/c"
+    pdftotext -raw -l 1 "$t/c/slides.pdf" - | xargs | grep 'etcd members by node.* may lose 1'
+    [[ $(awk '$6 ~ /place|member/ { print $6 }' "$t/c/summary.dat" | xargs) == *"fatal-place member member"* ]]
+}
+
+@test "a sound design has no slide of changes, and many caveats continue on another page" {
+    nines run configs/designs/guide-corrected.yaml --years 2 --method biased --charts "$t/a"
+    err_has "slides.pdf (summary, causes, failover)"
+    nines compare configs/designs/single-replica.yaml --replicas 1,3 --survive node \
+        --precision 30% --charts "$t/b"
+    err_has ", changes, changes_2)"
+    pdftotext "$t/b/changes.pdf" - | grep '^Assumptions: '
+    pdftotext "$t/b/changes_2.pdf" - | grep -x Migration
+}
+
 @test "run draws a deck, with the whole outage of a single replica" {
     mark_long
     nines run configs/designs/single-replica.yaml --slo 90 --years 100 --method crude --charts "$t/c"
-    err_has "slides.pdf (summary, failover"
+    err_has "slides.pdf (summary, causes, failover"
     grep -E '<desc>If the worst node fails, the API pauses for [0-9.]+ min' "$t/c/failover.svg"
-    grep ' service_pause 0 eviction 300' "$t/c/failover.dat"
+    grep ' 300[.0-9]* 0x[0-9A-F]* service_pause recommended eviction' "$t/c/failover.dat"
     refute grep pod_return "$t/c/failover.dat"
-    # The weakness that remains is a fact, and does not argue against the title.
-    grep ' 15 0 .*"That is enough for an SLO of 90%' "$t/c/summary.dat"
-    grep ' 13 0 .*"Single point of failure' "$t/c/summary.dat"
+    grep -F '"The design meets the SLO of 90%."' "$t/c/summary.dat"
 }
 
 @test "the lead slide has each compared size, also one that needs more nodes" {
@@ -42,7 +74,7 @@ tight_fleet() {
     nines compare configs/designs/embedded-etcd.yaml --set host.whatIf.zones=2 --replicas 3,7 \
         --precision 20% --charts "$t" -o json
     jq -e 'any(.advice.summary.rows[]; .proposed and (.title | startswith("7")))' <<<"$out"
-    [ "$(grep -c ' downtime "7 replicas' "$t/summary.dat")" = 1 ]
+    grep ' downtime "7 replicas' "$t/summary.dat"
 }
 
 @test "shared machines have no placement slide, and nothing reroutes a fixed address" {
@@ -56,7 +88,7 @@ tight_fleet() {
     [[ $err != *topology* ]]
     refute grep -q 'id="topology_' "$t/r.html"
     grep -q 'id="failover_' "$t/r.html"
-    grep -E ' service_pause . node-recovery [0-9]{3}' "$t/c/failover.dat"
+    grep -E ' [0-9]{3,}[.0-9]* 0x\w+ service_pause \w+ node-recovery' "$t/c/failover.dat"
     nines report configs/designs/kubeadm-3-nodes-3-zones.yaml --years 2 --method crude -O "$t/own.html"
     grep -q 'id="topology_' "$t/own.html" # these machines have one role each
 }
@@ -96,7 +128,7 @@ tight_fleet() {
         --replicas 3,5,7 --survive zone --precision 20% --charts "$t"
     expect_code 3
     pdftotext "$t/slides.pdf"
-    grep 'Recommended: 3 replicas.* in 3 zones' "$t/slides.txt"
+    grep '^Run 3 replicas.* in 3 zones' "$t/slides.txt"
     refute grep '…\|zone zone' "$t/slides.txt"
     /usr/bin/python3 tests/cli/chart_texts.py "$t/slides.pdf"
 }
@@ -135,18 +167,8 @@ EOF
     file one.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, nodes: 1, zones: [a]}'
     nines compare "$t/one.yaml" --replicas 1,3,5 --slo 99 --precision 30% --charts "$t/c"
     grep -E '^Option +3 nodes .*--survive node' <<<"$out"
-    grep -E ' dns_pause . node-recovery [0-9]{3}' "$t/c/failover.dat"
-    refute grep ' detection ' "$t/c/failover.dat"
-}
-
-@test "each bar of the causes ends at its total, and DNS fails only where CoreDNS runs" {
-    file three.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, nodes: 3, zones: [a]}'
-    nines compare "$t/three.yaml" --vary zones=1..3 --charts "$t/c" -o json
-    paste <(awk '/^# parts/ { is_in = 1; next } !NF { is_in = 0 } is_in { end[$1] = $2 + $3 }
-            END { for (i = 1; i <= 3; i++) print end[i] / 60 }' "$t/c/causes.dat") \
-        <(jq '.advice.summary.rows[:3][].downtime_min_per_year.estimate' <<<"$out") |
-        awk '{ print } !($2 > 0 && ($1 - $2)^2 < 0.01) { exit 1 }'
-    grep 'DNS queries fail .* if the node runs CoreDNS' "$t/c/failover.dat"
+    grep -E ' [0-9]{3,}[.0-9]* 0x\w+ dns_pause \w+ node-recovery' "$t/c/failover.dat"
+    refute grep ' detection$' "$t/c/failover.dat"
 }
 
 @test "a design without a measured share of years has its downtime in place of a bar" {

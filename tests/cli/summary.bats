@@ -23,46 +23,57 @@ title() {
 
 @test "the slide and page one have the recommendation of the JSON, with its row and cost" {
     design=$(jq -r .advice.design "$demo.json")
-    [[ $(title "$demo/summary.svg") == "Keep $design"* ]]
-    grep -qF "<p class=\"answer\"><strong>$(title "$demo/summary.svg")</strong>" "$demo.html"
+    [ "$(title "$demo/summary.svg")" = "Keep $design, and make $(jq .advice.summary.fixes "$demo.json") fixes" ]
+    grep -qF "$(jq -r '.advice.summary.headline[1:]' "$demo.json")" "$demo.html"
     [ "$(grep -c " recommended \"$design" "$demo/summary.dat")" = 1 ]
     # Only the recommended row has its cost in bold.
-    [ "$(sed -n 's/^[0-9. ]* 14 1 0x[0-9A-F]* "[$]\([0-9]*\)"$/\1/p' "$demo/summary.dat")" = \
+    [ "$(sed -n 's/^[0-9. ]* 1[68] 1 0x[0-9A-F]* "[$]\([0-9]*\)"$/\1/p' "$demo/summary.dat")" = \
         "$(jq '.advice.cost_usd_per_month | round' "$demo.json")" ]
-    texts "$demo/summary.dat" | grep -x 'SLO 99.99%'
-    texts "$demo/summary.dat" | grep '^Not met'
+    texts "$demo/summary.dat" | grep -x 'No design meets the SLO of 99.99%.'
 }
 
-@test "bars have one scale, and only the slide of causes calls a part common" {
+@test "bars have one scale, and no slide of the deck calls a part common" {
     ratio=$(jq '.advice | .start.downtime_min_per_year.estimate /
         .downtime_min_per_year.estimate' "$demo.json")
     awk -v ratio="$ratio" '$6 == "downtime" { px[++rows] = $3 }
         END { exit !(rows >= 3 && (px[1] / px[2] - ratio)^2 < 1e-4) }' "$demo/summary.dat"
-    refute grep common "$demo/summary.dat"
+    refute grep 'common\|avoidable' "$demo"/{summary,causes}.dat
 }
 
-@test "a cause that no design changes is not drawn as a difference" {
-    grep -q '"zone outage"' "$demo/causes.dat"
-    grep -q 'The rest is common to all of them' "$demo/causes.dat"
-    refute grep -i 'quota\|change-induced' "$demo/causes.dat"
+@test "the members of a row with a risk stand in the unlucky zones, and those with fixes apart" {
+    places() {
+        awk -v name="\"$1\" [0-9.]+$" '$0 ~ name && $6 ~ /place$/ { kind[++n] = $6 }
+            $0 ~ name && $6 == "member" { m[n]++ }
+            END { for (i = 1; i <= n; i++) print kind[i], m[i] + 0 }' "$demo/summary.dat"
+    }
+    [ "$(places '3 replicas' | grep -c '^fatal-place [23]$')" = 1 ]
+    [ "$(places '3 replicas . fixes' | xargs)" = "place 1 place 1 place 1" ]
+    [ "$(texts "$demo/summary.dat" | sed -n 's/^may lose //p' | xargs)" = "1 1 2" ]
+    jq -e '[.advice.summary.rows[].quorum.may_lose] == [1, 1, 2]' "$demo.json"
 }
 
-@test "the failover slide has the JSON's figures, and the lead slide their column" {
+@test "the last slide has each step of the screen, without its place, and the migration" {
+    texts "$demo/changes.dat" | grep -x 'Add the missing labelSelector to etcd'
+    texts "$demo/changes.dat" | grep -x Migration
+    refute grep 'guide.yaml\|Migration' "$demo/summary.dat"
+    refute grep 'guide.yaml' "$demo/changes.dat"
+}
+
+@test "the failover slide has the JSON's figures" {
     ln -s "$demo" "$BATS_TEST_TMPDIR/charts"
     PYTHONPATH=$PWD/tests/cli env -C "$BATS_TEST_TMPDIR" python3 -B -c '
 import json, sys, honest_slides
 honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
-    [ "$(grep -c ' control_loop_pause . lease-expiry' "$demo/failover.dat")" = 2 ]
-    [ "$(awk '$6 == "service_pause" { print $8 }' "$demo/failover.dat" | xargs)" = "election partial-failure" ]
-    texts "$demo/failover.dat" | grep -E '^The lost etcd pod is back after .* if its node restarts'
-    texts "$demo/summary.dat" | grep -x Syncing
+    [ "$(grep -c ' control_loop_pause [a-z]* lease-expiry' "$demo/failover.dat")" = 2 ]
+    [ "$(awk '$5 == "service_pause" { print $7 }' "$demo/failover.dat" | xargs)" = "election partial-failure" ]
+    texts "$demo/failover.dat" | grep -E '^up to [0-9]+ s$'
 }
 
-@test "a crowded slide keeps its migration" {
+@test "a crowded deck keeps its migration" {
     mark_long
     nines compare configs/designs/guide.yaml --vary "lease=$(seq -s, 50 60)" --slo 99.99 \
         --years 4 --method biased --charts "$BATS_TEST_TMPDIR"
-    texts "$BATS_TEST_TMPDIR/summary.dat" | grep -x Migration
+    texts "$BATS_TEST_TMPDIR/changes.dat" | grep -x Migration
 }
 
 @test "no title promotes a rejected design" {
@@ -100,7 +111,7 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     nines report "$t"/*.json --slo 94 --years 20 -j 1 --charts "$t" -O "$t/page.html"
     expect_code 0
     /usr/bin/python3 tests/cli/chart_texts.py "$t/summary.pdf"
-    [ "$(grep -c ' rule ' "$t/summary.dat")" = 11 ] # above each of ten rows, and below the last
+    [ "$(grep -c ' rule ' "$t/summary.dat")" = 10 ] # one above each row
     [ -s "$t/savings.svg" ]
     [ "$(grep -oE 'id="(summary|savings)_' "$t/page.html" | sort -u)" = 'id="summary_' ]
 }
@@ -147,5 +158,5 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
         --charts "$t"
     expect_code 0
     texts "$t/summary.dat" | head -1 | grep -x 'Keep 1 replica'
-    texts "$t/summary.dat" | grep '^Met\. Expected downtime is'
+    texts "$t/summary.dat" | grep -x 'The recommended design meets the SLO of 99%.'
 }
