@@ -51,7 +51,7 @@ static void add_migrations(struct list *f, const struct ha_decision *d)
     struct ha_words all = {.n = 0};
 
     for (const struct ha_step *step = d->path.first; step != NULL; step = step->next) {
-        if (step->state == HA_STEP_ADVISED && d->recommends) {
+        if (ha_step_is_advised(step) && d->recommends) {
             ha_step_list_migrations(&all, f->arena, &d->path, step);
         }
     }
@@ -72,8 +72,9 @@ static bool has_label(const struct ha_facts *facts, enum ha_screen_label label)
     return false;
 }
 
-/* The risks of applying the steps. The patch explains each beside its change. A
- * migration says what to do about a risk, but a loss of data gets a warning even then. */
+/* The risks of applying the steps, which the patch explains beside each change. A
+ * migration says what to do about a risk. A screen warns of lost data even then, while
+ * a slide has the migration alone. */
 static void add_risks(struct list *f, const struct ha_advice_patch *patch)
 {
     const bool migrates = has_label(&f->facts, HA_LABEL_MIGRATION);
@@ -88,7 +89,8 @@ static void add_risks(struct list *f, const struct ha_advice_patch *patch)
     }
     if (risk != NULL) {
         add(f, HA_LABEL_WARNING,
-            ha_with_hint(f->arena, risk, "; --fix shows how to apply it"));
+            (struct ha_hinted){TEXT("%s; --fix shows how to apply it.", risk),
+                               migrates ? NULL : TEXT("%s.", risk)});
     }
 }
 
