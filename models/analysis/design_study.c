@@ -174,33 +174,20 @@ static int answer(const struct sim_model *model, const struct sim_study *study,
     return rc;
 }
 
-/* Returns the design of the model, or of its first region; NULL if it has none. */
-static const struct ha_design *design_of(const struct sim_model *model)
-{
-    const struct ha_regions *regions = ha_regions_of(model);
-    const struct ha_world_plan *plan =
-        model->fire == ha_world_fire ? model->plan : NULL;
-
-    if (regions != NULL) {
-        return regions->region[0].design;
-    }
-    return plan != NULL ? plan->design : NULL;
-}
-
-/* A service that is not simulated never goes down. Its figures would be perfect, so
- * they are marked as unknown. */
+/* DNS that is not simulated never goes down. Its figures would be perfect, so they are
+ * marked as unknown. */
 int ha_study_run(const struct sim_model *model, const struct sim_study *study,
                  bool needs_periods, struct sim_result *result, struct sim_err *err)
 {
-    const struct ha_design *design = design_of(model);
+    const struct ha_regions *regions = ha_regions_of(model);
+    const struct sim_model *own = regions != NULL ? regions->region[0].model : model;
+    const struct ha_world_plan *plan = own->fire == ha_world_fire ? own->plan : NULL;
     const int rc = answer(model, study, needs_periods, result, err);
 
-    for (uint32_t i = 0; rc == 0 && design != NULL && i < result->n_services; i++) {
-        struct sim_service_result *service = &result->service[i];
-
-        if (!ha_service_is_simulated(design, i)) {
-            *service = (struct sim_service_result){.name = service->name};
-        }
+    if (rc == 0 && plan != NULL &&
+        !ha_service_is_simulated(plan->design, HA_SERVICE_DNS)) {
+        result->service[HA_SERVICE_DNS] =
+            (struct sim_service_result){.name = result->service[HA_SERVICE_DNS].name};
     }
     return rc;
 }

@@ -206,15 +206,17 @@ static void read_range(struct ha_reader *r, const struct ha_yaml *map,
 static void read_downtime(struct ha_reader *r, const struct ha_drill *drill,
                           const struct ha_yaml *map, struct ha_measure *m)
 {
-    const struct sim_model *model = drill->target.model;
+    struct ha_measure known[HA_MOST_MEASURES];
+    const uint32_t n =
+        ha_measures_of_services(&drill->target.design, drill->target.model, known);
     const char *name = ha_read_need(r, map, "downtime");
     const char *services = "";
     struct ha_suggest near;
 
-    for (uint32_t s = 0; r->code == 0 && s < model->n_services; s++) {
-        if (strcmp(model->service[s], name) == 0) {
+    for (uint32_t s = 0; r->code == 0 && s < n; s++) {
+        if (strcmp(known[s].name, name) == 0) {
             m->kind = HA_MEASURE_SERVICE;
-            m->service = s;
+            m->service = known[s].service;
             return;
         }
     }
@@ -222,10 +224,10 @@ static void read_downtime(struct ha_reader *r, const struct ha_drill *drill,
     if (r->code != 0 || ha_drill_find(drill, HA_KIND_POD, name, &m->of, &near)) {
         return;
     }
-    for (uint32_t s = 0; s < model->n_services; s++) {
-        ha_suggest_offer(&near, model->service[s]);
+    for (uint32_t s = 0; s < n; s++) {
+        ha_suggest_offer(&near, known[s].name);
         services = sim_arena_printf(r->arena, "%s%s%s", services, s > 0 ? ", " : "",
-                                    model->service[s]);
+                                    known[s].name);
     }
     ha_read_fail(r, ha_yaml_get(map, "downtime"), "there is no service or pod \"%s\"",
                  name);

@@ -108,6 +108,11 @@ k0s() {
             err_has "no CoreDNS pod runs on the simulated nodes"
         done
     done
+    file drill.yaml <<<"{apiVersion: nines/v1, kind: Scenario, name: a, steps: [{do: node-crash, target: a1}],
+        measure: [{downtime: dns, expect: never}]}"
+    nines trace "$t/plane.yaml" --scenario "$t/drill.yaml"
+    expect_code 2
+    err_has 'there is no service or pod "dns"'
     k0s controller+worker
     nines run "$t/k0s.yaml" "${short[@]}" -o json
     jq -e "$figures | all(. != null)" <<<"$out"
