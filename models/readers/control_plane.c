@@ -47,6 +47,8 @@
 
 #define LIVENESS_ACT_S 80.0
 #define ETCD_BYTES     ((int64_t)8 << 30) /* the largest quota that etcd recommends */
+/* The taints of a machine that runs nothing else. Only static pods tolerate them. */
+#define ONLY_ETCD "[{key: witness}]"
 
 static const char host_text[] =
     "{cloudController: false, autorepair: false, controlPlanePrice: 0/h,"
@@ -184,13 +186,6 @@ static void add_machines(struct ha_layers *l, struct ha_yaml *nodes,
     }
 }
 
-/* A machine that runs only etcd is no node of the cluster. Its taint keeps CoreDNS off,
- * and the static pods tolerate it. */
-static void keep_for_etcd(struct sim_arena *arena, struct ha_yaml *node)
-{
-    ha_tree_set_tree(arena, node, "taints", parse(arena, "[{key: witness}]"));
-}
-
 static void add_own_machines(struct ha_layers *l, struct ha_yaml *nodes,
                              struct ha_yaml *zones, const struct ha_yaml *tree)
 {
@@ -218,7 +213,8 @@ static void add_own_machines(struct ha_layers *l, struct ha_yaml *nodes,
                                                .infix = "-etcd"});
     }
     for (uint32_t i = wish.n; i < nodes->n; i++) {
-        keep_for_etcd(l->arena, nodes->item[i]);
+        ha_tree_set_tree(l->arena, nodes->item[i], "taints",
+                         parse(l->arena, ONLY_ETCD));
     }
     /* A machine with both roles is simulated as two, and paid for once. */
     for (uint32_t i = l->n_unshared;
@@ -237,7 +233,7 @@ static void add_witness(struct sim_arena *arena, struct ha_yaml *nodes,
     struct ha_yaml *node =
         add_machine(arena, nodes, tree, zone, sim_arena_printf(arena, "%s1", zone));
 
-    keep_for_etcd(arena, node);
+    ha_tree_set_tree(arena, node, "taints", parse(arena, ONLY_ETCD));
     ha_yaml_append(arena, zones,
                    ha_yaml_merge(arena, NULL, ha_yaml_get(tree, "witness")));
 }
@@ -550,14 +546,6 @@ static const struct ha_store *store_of(const struct ha_yaml *tree)
                                                   : HA_STORE_SQLITE];
 }
 
-static uint32_t count_dns_pods(const struct ha_layers *l, const struct ha_yaml *tree)
-{
-    if (word_is(tree, "distribution", "k0s") && !l->controllers_run_pods) {
-        return 0;
-    }
-    return is_one_process(tree) ? 1 : 2;
-}
-
 static void read_extra_costs(struct ha_vcluster *vc, const struct ha_yaml *tree)
 {
     vc->n_extra_machines = (uint32_t)word_is(tree, "loadBalancer.kind", "machine") +
@@ -574,6 +562,9 @@ void ha_control_plane_read(struct ha_design *design, const char *name,
     const struct ha_yaml *nodes = ha_yaml_get(layers->control_plane, "nodes");
     uint32_t n = count_of(tree, "nodes");
     bool is_one = is_one_process(tree);
+    bool runs_pods =
+        !word_is(tree, "distribution", "k0s") || layers->controllers_run_pods;
+    uint32_t n_dns = is_one ? 1 : 2;
 
     ha_control_plane_begin(design);
     vc->name = name;
@@ -584,7 +575,7 @@ void ha_control_plane_read(struct ha_design *design, const char *name,
         "{cpu: 250m, memory: 1Gi}", 0, n);
     vc->cp->place = nodes != NULL ? nodes->place : layers->control_plane->place;
     *vc->coredns = (struct ha_workload){.name = "coredns",
-                                        .replicas = count_dns_pods(layers, tree),
+                                        .replicas = runs_pods ? n_dns : 0,
                                         .pod_template = parse(&design->arena, dns_pod),
                                         .grace_s = 30};
     if (vc->store->has_pods) {

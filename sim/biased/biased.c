@@ -26,16 +26,6 @@
  * no batch uses random numbers of another, and batches are merged in order. So the
  * result does not depend on the number of threads.
  *
- * Confirmation. A few large scores make up much of the spread. A run that has met too
- * few of them is low and narrow at once, so it would be the first to stop. So the
- * interval must be narrow enough at two checkpoints in a row, unless it is so narrow
- * that no luck explains it (sim_bias_may_be_lucky).
- *
- * Few batches. Where all histories start alike, eight batches are often enough
- * (sim_bias_plan_batches). But their spread is a poor estimate: one time in eight, it
- * is a third too small. A run that looked again and again would stop at just such a
- * checkpoint. So few batches get one look, and after it all batches play.
- *
  * Limits. Failures without a hazard (deterministic lifetimes) keep their distribution.
  * Systems that are rarely healthy need plain simulation (sim/study/auto.c decides).
  *
@@ -52,10 +42,10 @@
 #include "sim/biased/common_causes.h"
 #include "sim/biased/estimates.h"
 #include "sim/biased/forecast.h"
+#include "sim/biased/growth.h"
 #include "sim/check.h"
 #include "sim/core/drivers.h"
 #include "sim/core/threads.h"
-#include "sim/measure/interval.h"
 
 #define PILOT_WARMUP  0.25 /* of the usual warm-up: the pilot may be biased */
 #define PILOT_COARSE  3.0  /* its precision, over that of the run */
@@ -68,12 +58,9 @@
 #define MOST_SEARCHED   64
 #define PILOT_PRECISION 0.5  /* half-width at which the pilot ends */
 #define PILOT_SPREAD    0.4  /* or this one, without allowances */
-#define MOST_GROWTH     2.5  /* of the number of visits between two checkpoints */
-#define LEAST_GROWTH    1.3  /* each checkpoint is a chance to stop too early */
 #define THRIFT          2.5  /* events, over those of a run without its worst batch */
 #define LEAST_THRIFT    1e6  /* events that a thrifty run may always take */
 #define FORESEEABLE     0.2  /* largest half-width that predicts the time left */
-#define MARGIN          1.1  /* more visits than the present spread asks for */
 #define LEAST_HEALTHY   0.01 /* share of the time, for excursions to start */
 #define PILOT_STREAM    (UINT64_C(1) << 40) /* first history of the pilot */
 #define ROUGH_STREAM    (UINT64_C(5) << 40) /* first history of a rough study */
@@ -420,45 +407,13 @@ static double allowed_events(const struct study_run *run)
     return fmin(run->most_events, granted - (double)run->n_pilot_events);
 }
 
-/* The factor k of the visits that this half-width asks for, within the limit of events.
- * The spread shrinks with the root of k, and the allowances beyond it with k. */
-static double growth_needed(const struct study_run *run, double half_width)
-{
-    const double goal = sim_precision_goal(run->study->precision);
-    const double spread = fmin(run->plan.spread, half_width) / goal;
-    const double rest = half_width / goal - spread;
-    const double root = 0.5 * (spread + sqrt(spread * spread + 4.0 * rest));
-    const double most = allowed_events(run) / (double)count_events(run);
-
-    return MARGIN * fmin(root * root, most);
-}
-
-/* The factor of the visits up to the next checkpoint. Batches that have waited all join
- * at once: see "Few batches" at the top. */
-static double next_growth(const struct study_run *run, double needed)
-{
-    if (run->n_batches < run->n_ready) {
-        return (double)run->n_ready / run->n_batches;
-    }
-    return fmin(fmax(needed, LEAST_GROWTH), MOST_GROWTH);
-}
-
-/* Prepares the next round, which ends with `growth` times the visits so far. */
-static void grow(struct study_run *run, double growth)
-{
-    run->n_visits *= growth * run->n_batches / run->n_ready;
-    run->n_batches = run->plan.n_batches = run->n_ready;
-    SIM_CHECK(run->n_visits >= SIM_BIAS_VISITS);
-    tune(run, run->n_visits);
-}
-
 /* Simulates until the result is precise. Between two checkpoints the plan is tuned with
  * all that was seen: what a visit scores stays unbiased, whatever the plan. is_cut or
  * is_spent is set when precision was not reached. */
 static void play_to_precision(struct study_run *run, double share)
 {
     double half_width = HUGE_VAL;
-    bool was_good = false; /* at the checkpoint before */
+    bool was_good = false; /* at the checkpoint before: see sim/biased/growth.c */
 
     run->n_visits = SIM_BIAS_VISITS;
     run->most_events = (double)run->study->max_events / (run->is_new ? 4.0 : 1.0);
@@ -481,8 +436,12 @@ static void play_to_precision(struct study_run *run, double share)
         }
         const bool is_done =
             is_good && (was_good || !sim_bias_may_be_lucky(&run->plan));
-        const double growth = is_good ? 1.0 : growth_needed(run, half_width);
-        const double next = is_done ? 1.0 : next_growth(run, growth);
+        const double allowed = allowed_events(run);
+        const double growth = is_good ? 1.0
+                                      : sim_bias_growth_needed(&run->plan, half_width,
+                                                               allowed / n_events);
+        const double next =
+            is_done ? 1.0 : sim_bias_growth_next(growth, run->n_batches, run->n_ready);
         const struct sim_bias_outlook outlook = {
             .half_width = half_width,
             .all = is_good || half_width < FORESEEABLE ? fmax(growth, next) : 0.0,
@@ -492,13 +451,16 @@ static void play_to_precision(struct study_run *run, double share)
         if (is_done || is_over(run, share)) {
             return;
         }
-        if (n_events > allowed_events(run)) {
+        if (n_events > allowed) {
             run->is_spent |=
                 !is_good && !run->is_new && !(half_width <= run->study->precision);
             return;
         }
         was_good = is_good;
-        grow(run, next);
+        run->n_visits *= next * run->n_batches / run->n_ready;
+        run->n_batches = run->plan.n_batches = run->n_ready;
+        SIM_CHECK(run->n_visits >= SIM_BIAS_VISITS);
+        tune(run, run->n_visits);
     }
 }
 

@@ -4,6 +4,7 @@
  * sim/ only. The method is described in sim/biased/biased.c.
  *
  *     biased       the driver: rounds, stopping, threads
+ *     growth       how long the next round is
  *     main_path    unbiased histories, which excursions start from
  *     moments      when they start
  *     excursion    simulates one excursion

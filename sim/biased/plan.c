@@ -454,7 +454,7 @@ void sim_bias_plan_learn(struct sim_bias_plan *plan,
 /* The first round of the usual batches often gives ten times the precision that was
  * asked for. But it takes that many to meet rare placements, campaigns of drains that
  * do harm, and the long outages that decide a verdict. The other batches join after the
- * first round, if the run goes on (sim/biased/biased.c). */
+ * first round, if the run goes on (sim/biased/growth.c). */
 void sim_bias_plan_batches(struct sim_bias_plan *plan, const struct sim_study *study,
                            const struct sim_bias_learned *learned)
 {
