@@ -176,8 +176,8 @@ static void list_changes(const struct ha_decision *d, const struct ha_summary *s
 /* ---- words ---- */
 
 /* Returns the words that follow a change and its place; the plain form stands alone.
- * Only the lease changes the controllers' pause, so that fix gets the difference between
- * the rows. */
+ * Only the lease changes the controllers' pause, so that fix gets the difference
+ * between the rows. */
 static struct ha_hinted gain_words(const struct ha_decision *d,
                                    const struct ha_summary *s, const struct change *c)
 {

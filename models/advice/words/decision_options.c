@@ -3,8 +3,8 @@
  * What the user could do instead of the recommendation, and what that would cost.
  *
  * One alternative is named: a design or a step that would meet a requirement, or
- * tolerate a further failure. A row that is only cheaper, or has a little less downtime,
- * needs no sentence, since the table shows both.
+ * tolerate a further failure. A row that is only cheaper, or has a little less
+ * downtime, needs no sentence, since the table shows both.
  */
 #include <math.h>
 

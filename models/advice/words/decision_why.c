@@ -92,8 +92,8 @@ static const char *spares_words(const struct ha_decision *d, const struct ha_sum
                 is_quorum ? "the quorum" : p->workload->title, spares);
 }
 
-/* Does the table show larger sizes in as many zones as the recommended one, and has none
- * of them noticeably less downtime? */
+/* Does the table show larger sizes in as many zones as the recommended one, and has
+ * none of them noticeably less downtime? */
 static bool is_large_enough(const struct ha_summary *s)
 {
     const struct ha_advice_row *own = s->recommended->row;
@@ -167,7 +167,8 @@ const char *ha_why_words(const struct ha_decision *d, const struct ha_summary *s
     }
     const char *spares = ha_sizes_differ(d) ? spares_words(d, s) : NULL;
     const bool is_enough = spares != NULL && is_large_enough(s);
-    const bool misses = d->slo.is_asked && row->judgement.slo == HA_SLO_MISSED;
+    const bool misses = d->slo.is_asked && row->judgement.slo == HA_SLO_MISSED &&
+                        row->finding.target->has_design;
 
     /* The causes of a vague estimate may be in the wrong order. */
     if ((!is_enough && !misses) || own->n_causes == 0 || !(row->downtime_s.value > 0) ||
