@@ -149,7 +149,9 @@ static const char *lacking_words(struct sim_arena *arena,
 {
     const struct ha_capacity_words words =
         ha_standing_words(arena, &row->lacking->today);
-    const char *when = row->is_current && row->point == NULL ? " today" : "";
+    const char *when =
+        row->is_current && (row->point == NULL || row->lacking == row->point) ? " today"
+                                                                              : "";
 
     if (row->point != NULL && row->lacking > row->point &&
         row->variant->growth->wish.monthly_frac > 0) {

@@ -183,6 +183,14 @@ static const char *where_words(struct sim_arena *arena, const struct ha_host *ho
                    : TEXT(" (%s)", list);
 }
 
+/* The size of a node without an instance type is not quite the one that was typed. */
+static const char *type_words(struct sim_arena *arena, const struct ha_pool_use *use)
+{
+    return ha_instance_type_find(use->type, &(struct ha_instance_type){0})
+               ? TEXT(" of %s", use->type)
+               : " of the new size";
+}
+
 const char *ha_change_words(struct sim_arena *arena, const struct ha_host *host,
                             const struct ha_pools *old_pools,
                             const struct ha_pool_use *before,
@@ -201,7 +209,7 @@ const char *ha_change_words(struct sim_arena *arena, const struct ha_host *host,
             from->type != NULL && to->type != NULL && strcmp(from->type, to->type) != 0;
         const char *name = ha_pool_words(arena, pools, i);
         const char *nodes = TEXT("%s%s%s", ha_counted(arena, to->n_nodes, "node"),
-                                 is_retyped ? TEXT(" of %s", to->type) : "",
+                                 is_retyped ? type_words(arena, to) : "",
                                  where_words(arena, host, from, to));
 
         if (k == old_pools->n && to->n_nodes > 0) {

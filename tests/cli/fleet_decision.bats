@@ -119,13 +119,15 @@ node() {
 }
 
 @test "each share of spot nodes has its own count of Pending pods" {
-    # The load fills five nodes with 10 pods each, and three on-demand nodes hold 30.
+    # Each node holds 10 of the 50 pods, so three on-demand nodes leave 20 Pending.
     host 'zones: [a, b], usage: {cpu: 2, pods: 5}, nodePools: [{count: 5, allocatable: {cpu: 4, memory: 16Gi}}]'
     nines fleet "$tmp/host.yaml" --vary spot=0%,50%,70%,100%
     grep -E '^  on-demand .* - +-$' <<<"$out"
     grep -E '^  50% spot .* 5 +0 pods$' <<<"$out"
     grep -E '^  70% spot .* 7 +20 pods$' <<<"$out"
     grep -E '^  100% spot .* 10 +all pods$' <<<"$out"
+    nines fleet "$tmp/host.yaml" --set host.whatIf.spot=70%
+    out_has "An eviction of all 7 spot nodes leaves 20 pods Pending."
 }
 
 @test "a new zone gets a new group if today's are tied to their zones" {

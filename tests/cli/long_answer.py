@@ -81,7 +81,8 @@ def text_tables(text):
 
 def markdown_tables(text):
     for table in re.findall(r"(?:^\|.*\n)+", text, re.MULTILINE):
-        head, _, *rows = [[cell.strip(" *\u2003") for cell in line.split("|")[1:-1]]
+        head, _, *rows = [[re.sub(r"^\*\*(.*)\*\*$", r"\1", cell.strip(" \u2003"))
+                           for cell in line.split("|")[1:-1]]
                           for line in html.unescape(table).replace("\\", "").splitlines()]
         yield [head, *rows]
 

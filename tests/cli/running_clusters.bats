@@ -232,6 +232,7 @@ setup() {
 
 @test "growth keeps the effect of a spot eviction on today's load" {
     objects dump.json 'workers, meshed'
-    nines fleet "$dump" --set host.whatIf.spot=50% --growth 5%/month
-    out_has "all 3 spot nodes leaves 6 pods Pending"
+    nines fleet "$dump" --set host.whatIf.spot=50% --growth 5%/month -v
+    grep -E '^  all on spot .* 6 +0$' <<<"$out"
+    refute out_has "an eviction" # The order gives these pods room.
 }
