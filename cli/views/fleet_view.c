@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines fleet`. Under -v and on pages, sections of detail follow its first
- * screen: all loads of a growth, the settings of the order, what happens on each
+ * The answer of `nines fleet`. Under -v and on pages, sections of detail follow its
+ * first screen: all loads of a growth, the settings of the order, what happens on each
  * variant's own nodes, and the assumptions in full. None of them gives a verdict.
  */
 #include "cli/views/fleet_view.h"
@@ -197,6 +197,17 @@ static void add_settings(struct cli_document *doc, const char *what,
     }
 }
 
+void cli_add_order_details(struct cli_document *doc,
+                           const struct ha_capacity_decision *d)
+{
+    cli_add_loads(doc, d);
+    if (d->order != NULL || d->saving != NULL) {
+        cli_heading(doc, "Settings");
+        add_settings(doc, "order", d->order);
+        add_settings(doc, "saving", d->saving);
+    }
+}
+
 /* Adds what happens to one load on a variant's own nodes, before any order. */
 static void add_case(struct cli_document *doc, const struct ha_fleet_variant *v,
                      const struct ha_fleet_case *c)
@@ -236,12 +247,7 @@ void cli_add_nodes_details(struct cli_document *doc,
 {
     const struct ha_fleet_variant *end = d->question.variant + d->question.n_variants;
 
-    cli_add_loads(doc, d);
-    if (d->order != NULL || d->saving != NULL) {
-        cli_heading(doc, "Settings");
-        add_settings(doc, "order", d->order);
-        add_settings(doc, "saving", d->saving);
-    }
+    cli_add_order_details(doc, d);
     for (const struct ha_fleet_variant *v = d->question.variant; v < end; v++) {
         for (const struct ha_fleet_case *c = v->c; c < v->c + v->n; c++) {
             add_case(doc, v, c);

@@ -27,10 +27,15 @@ void cli_add_nodes_head(struct cli_document *doc, const struct ha_capacity_decis
 /* Adds the rest of the first screen: the table, and the labelled lines below it. */
 void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_decision *d);
 
-/* Adds the table of all loads of a growth, if the first screen has only some of them. */
+/* Adds the table of all loads of a growth, if the first screen has only some of
+ * them. */
 void cli_add_loads(struct cli_document *doc, const struct ha_capacity_decision *d);
 
-/* Adds the sections of detail that follow the first screen. */
+/* Adds the first two sections of detail: those loads, and the settings of the order. */
+void cli_add_order_details(struct cli_document *doc,
+                           const struct ha_capacity_decision *d);
+
+/* Adds all sections of detail that follow the first screen. */
 void cli_add_nodes_details(struct cli_document *doc,
                            const struct ha_capacity_decision *d);
 

@@ -73,5 +73,5 @@ void cli_report_capacity(struct cli_document *doc, const struct cli_report_answe
         cli_report_add_picture(doc, cli_report_chart(a, "capacity"));
     }
     cli_add_nodes(doc, d);
-    cli_add_loads(doc, d);
+    cli_add_order_details(doc, d);
 }

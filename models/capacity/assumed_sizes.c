@@ -86,8 +86,8 @@ static const char *amount_of(struct sim_arena *arena, const struct ha_design *d,
         kinds[kind].noun);
 }
 
-/* A what-if on the type is the shortest way to size all workers. But it keeps their load,
- * which a share of the assumed size has given. */
+/* A what-if on the type is the shortest way to size all workers. But it keeps their
+ * load, which a share of the assumed size has given. */
 static const char *setting_of(struct sim_arena *arena, const struct ha_host *host,
                               const char *item, enum ha_size_kind kind)
 {

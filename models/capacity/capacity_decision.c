@@ -276,7 +276,8 @@ static void choose(struct ha_capacity_decision *d)
 
 /* ---- the order ---- */
 
-/* A saving must rest on a known load and on known sizes, and keep all that the answer says of today. */
+/* A saving must rest on a known load and on known sizes, and keep all that the answer
+ * says of today. */
 static bool may_save(struct sim_arena *arena, const struct ha_alternative *row)
 {
     const struct ha_capacity *c = row->c;

@@ -80,8 +80,8 @@ struct ha_capacity_decision {
     const char *purpose; /* What the counts are for, if the title leaves that out. */
     struct ha_capacity_table table;
     const struct ha_capacity_figures *figures;
-    /* All other sentences of the first screen. Their labels are HA_IN_HEAD, Order, Saving,
-     * Warning and Assumptions. */
+    /* All other sentences of the first screen. Their labels are HA_IN_HEAD, Order,
+     * Saving, Warning and Assumptions. */
     uint32_t n_lines;
     struct ha_capacity_line *line;
     struct ha_notes notes; /* All that the answer assumes or leaves out, in full. */
@@ -113,8 +113,8 @@ void ha_capacity_word(struct ha_capacity_decision *d, struct sim_arena *arena);
 /* Fills the lines and the notes (capacity_lines.c). */
 void ha_capacity_list_lines(struct ha_capacity_decision *d, struct sim_arena *arena);
 
-/* Returns what the answer assumes or leaves out. Unless `names_flags` is set, the briefs
- * that are made here name no flag (capacity_notes.c). */
+/* Returns what the answer assumes or leaves out. Unless `names_flags` is set, the
+ * briefs that are made here name no flag (capacity_notes.c). */
 struct ha_notes ha_capacity_notes(struct sim_arena *arena,
                                   const struct ha_capacity_decision *d,
                                   bool names_flags);

@@ -2,8 +2,8 @@
 /*
  * Lists the sentences that stand around the table of a decision on capacity.
  *
- * The head has what the headline rests on: the reason for the exit code, a doubt, and an
- * assumed size. Below the table follow the order, the saving, what more nodes do not
+ * The head has what the headline rests on: the reason for the exit code, a doubt, and
+ * an assumed size. Below the table follow the order, the saving, what more nodes do not
  * mend, and the assumptions. No sentence computes anything; each reads the decision.
  */
 #include "models/capacity/assumed_sizes.h"
@@ -294,8 +294,8 @@ static const char *maximum_words(struct sim_arena *arena,
     return NULL;
 }
 
-/* Names the maxima that the chosen row exceeds. If none is chosen, they are those of the
- * last row that exceeds any. */
+/* Names the maxima that the chosen row exceeds. If none is chosen, they are those of
+ * the last row that exceeds any. */
 static void add_maxima(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const char *all = NULL;

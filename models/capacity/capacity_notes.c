@@ -4,8 +4,8 @@
  *
  * A note is made only if its subject occurs in the input, so that the few on the first
  * screen matter. It is decisive if the user could get another number of nodes by
- * settling it, and then it names the flag that does so, where there is one. A note has a
- * sentence for -v only if that says more than its brief.
+ * settling it, and then it names the flag that does so, where there is one. A note has
+ * a sentence for -v only if that says more than its brief.
  */
 #include <string.h>
 

@@ -18,8 +18,9 @@
  * pool ends smaller than it was for a smaller reserve or load. A spot pool grows only
  * if its pods run there today, or can run nowhere else.
  *
- * A pool keeps a node in each of today's zones. But a zone that a what-if adds needs only
- * one of the pools that its pods can use, so the last stage takes the others out of it.
+ * A pool keeps a node in each of today's zones. But a zone that a what-if adds needs
+ * only one of the pools that its pods can use, so the last stage takes the others out
+ * of it.
  *
  * No size helps a pool that loses all its nodes in a zone outage. The others are then
  * sized without regard to its stranded pods.
@@ -214,8 +215,9 @@ static struct ha_size_trial *prefer_on_demand(struct ha_size_search *s,
     return t;
 }
 
-/* Takes back the single nodes that a pool has only because a zone was added. A pool with
- * fewer nodes than zones may give up one of today's instead, which moves that node. */
+/* Takes back the single nodes that a pool has only because a zone was added. A pool
+ * with fewer nodes than zones may give up one of today's instead, which moves that
+ * node. */
 static struct ha_size_trial *thin_pool(struct ha_size_search *s,
                                        struct ha_size_trial *t, uint32_t i)
 {

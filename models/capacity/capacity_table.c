@@ -276,6 +276,12 @@ static const char *load_heading(struct sim_arena *arena, const struct ha_standin
     return s->n_wanted > 0 ? TEXT("%ss", s->nouns.tenant) : ha_nodes_headings[LOAD];
 }
 
+/* A row without spot nodes says so, where others have some. */
+static const char *blank_cell(int column)
+{
+    return column == SPOT || column == EVICTED ? "-" : "";
+}
+
 void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
 {
     SIM_CHECK(t->n_rows > 0 && t->n_columns == 0);
@@ -284,9 +290,9 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
     bool has_text[N_COLUMNS] = {false};
 
     for (int k = 0; k < N_COLUMNS; k++) {
-        all[k].heading =
-            ha_nodes_headings[k == KEPT && t->row->pool != NULL ? MIN_SIZE : k];
+        all[k].heading = ha_nodes_headings[k];
     }
+    all[KEPT].heading = ha_nodes_headings[t->row->pool != NULL ? MIN_SIZE : KEPT];
     all[LOAD].heading = load_heading(arena, s);
     all[NODE].heading = ha_reserve_name(arena, s, HA_RESERVE_NODE);
     if (t->row->alternative != NULL) {
@@ -305,7 +311,7 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
         }
         for (int k = 0; k < N_COLUMNS; k++) {
             has_text[k] |= cell[k] != NULL;
-            all[k].cell[i] = cell[k] != NULL ? cell[k] : k >= SPOT ? "-" : "";
+            all[k].cell[i] = cell[k] != NULL ? cell[k] : blank_cell(k);
         }
     }
     for (int k = 0; k < N_COLUMNS; k++) {

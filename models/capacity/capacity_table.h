@@ -97,8 +97,8 @@ const char *ha_count_cell(struct sim_arena *arena, const struct ha_nodes_needed 
 /* Does any count of the capacity have a "*"? */
 bool ha_has_star(const struct ha_capacity *capacity);
 
-/* Every heading that a table of nodes can have, except the plural of a tenant's noun and
- * N+2 or higher. The list ends with NULL. */
+/* Every heading that a table of nodes can have, except the plural of a tenant's noun
+ * and N+2 or higher. The list ends with NULL. */
 extern const char *const ha_nodes_headings[];
 
 /* The printed names of resources: "CPU", "memory", "pod slots" and so on. */

@@ -13,7 +13,8 @@ const char *ha_pool_name(struct sim_arena *arena, const struct ha_pool *pool);
 const char *ha_pool_group_name(struct sim_arena *arena, const struct ha_pools *all,
                                uint32_t i);
 
-/* Names pool i within a sentence. The only pool is "the workers", or "the pool NAME". */
+/* Names pool i within a sentence. The only pool is "the workers", or "the pool
+ * NAME". */
 const char *ha_pool_words(struct sim_arena *arena, const struct ha_pools *all,
                           uint32_t i);
 
@@ -25,8 +26,8 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
                                         const char *when);
 
 /* Lists the changes that lead from one cluster to another, such as "grow search from 3
- * to 6 nodes (2 per zone)". Each cluster is given by its pools and their usage, and `host`
- * has the zones of the second. Returns NULL if the two do not differ. */
+ * to 6 nodes (2 per zone)". Each cluster is given by its pools and their usage, and
+ * `host` has the zones of the second. Returns NULL if the two do not differ. */
 const char *ha_change_words(struct sim_arena *arena, const struct ha_host *host,
                             const struct ha_pools *old_pools,
                             const struct ha_pool_use *before,

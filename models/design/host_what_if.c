@@ -285,10 +285,29 @@ static void set_max_nodes(struct ha_shaper *s, uint32_t zone, uint32_t max)
     s->is_changed = true;
 }
 
+/* Lists the nodes of a row's pool in a zone. Some clusters have a node group for each
+ * zone. So in a zone that lacks the pool, a pool of its set and type stands in for it,
+ * if the two share no zone. */
+static struct zone_workers find_pool(struct ha_shaper *s, uint32_t zone,
+                                     const struct ha_node_row *named)
+{
+    struct zone_workers z =
+        find_workers(s, zone, named->set, ha_node_pool(&named->node));
+
+    for (const struct ha_node_row *row = s->row;
+         z.commonest == NULL && row < s->row + s->n_rows; row++) {
+        if (row->set == named->set && row->node.zone == zone &&
+            (row->pool_zones & named->pool_zones) == 0 &&
+            strcmp(ha_node_type(row->node.object), ha_node_type(named->node.object)) ==
+                0) {
+            z = find_workers(s, zone, row->set, ha_node_pool(&row->node));
+        }
+    }
+    return z;
+}
+
 /* Applies one entry of addNodes or minNodes, whose key names a pool or one of its
- * nodes, and may end with @ZONE. Some clusters have a node group for each zone. So in a
- * zone that lacks the pool, a pool of its set and type stands in for it, if the two
- * share no zone. A set keeps its last node in each zone. */
+ * nodes, and may end with @ZONE. A set keeps its last node in each zone. */
 static void add_nodes(struct ha_shaper *s, const struct ha_yaml *pools,
                       const struct ha_entry *entry, bool is_minimum)
 {
@@ -323,18 +342,7 @@ static void add_nodes(struct ha_shaper *s, const struct ha_yaml *pools,
             continue;
         }
         const struct zone_workers all = find_workers(s, zone, named->set, NULL);
-        struct zone_workers z =
-            find_workers(s, zone, named->set, ha_node_pool(&named->node));
-
-        for (const struct ha_node_row *row = s->row;
-             z.commonest == NULL && row < s->row + s->n_rows; row++) {
-            if (row->set == named->set && row->node.zone == zone &&
-                (row->pool_zones & named->pool_zones) == 0 &&
-                strcmp(ha_node_type(row->node.object),
-                       ha_node_type(named->node.object)) == 0) {
-                z = find_workers(s, zone, row->set, ha_node_pool(&row->node));
-            }
-        }
+        const struct zone_workers z = find_pool(s, zone, named);
         const int64_t least = is_minimum ? n : z.count > 0 && z.count == all.count;
         const int64_t count = z.count + (is_minimum ? 0 : n);
 

@@ -227,8 +227,8 @@ def check_followed(program, files, pools, screen, order):
             group["desiredCapacity"] = int(change[1])
             group["instanceType"] = change[2] or group["instanceType"]
     for pool in pools:
-        for name, zone, n in re.findall(
-                rf"reate the pool ({pool.name}-z0-(zone-\d)) with (\d+) nodes? in a new zone", said):
+        created = rf"reate the pool ({pool.name}-z0-(zone-\d)) with (\d+) nodes? in a new zone"
+        for name, zone, n in re.findall(created, said):
             groups.append(pool.group(name, int(n), [zone]))
     save_groups(groups)
     after, answer = ask(program, *files)

@@ -127,16 +127,15 @@ no_leftovers() {
     mark_long
     fleet=(configs/designs/guide-corrected.yaml --workload "cpu=2,memory=4Gi" --tenants 6..7)
     nines fleet "${fleet[@]}" --years 1 -o json
-    read -r nodes last < <(jq -r '"\(.sizes[1].nodes_needed.zone_loss) \(.growth.most_virtual_clusters.zone_loss)"' <<<"$out")
+    nodes=$(jq '.sizes[1].nodes_needed.zone_loss' <<<"$out")
     nines report "${fleet[@]}" --years 1 --reproducible -O "$BATS_TEST_TMPDIR/n.html" \
         --charts "$BATS_TEST_TMPDIR/charts"
     expect_code 0
     [ -s "$BATS_TEST_TMPDIR/charts/capacity.png" ]
     says n.html "The downtime and failures below are for $nodes nodes"
-    says n.html "^For $nodes nodes, add: --set "
+    says n.html "^To simulate the order, add: --set "
     grep -A1 '^Availability review' "$BATS_TEST_TMPDIR/text" |
-        grep "For 7 virtual clusters you need $nodes nodes"
-    says n.html " Above $last virtual clusters, "
+        grep "You need $nodes nodes"
     refute grep -q contradict "$BATS_TEST_TMPDIR/text"
     nines report configs/designs/kubeadm-3-nodes-3-zones.yaml --tenants 3 -O "$BATS_TEST_TMPDIR/n.html"
     expect_code 2
