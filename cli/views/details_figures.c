@@ -101,11 +101,12 @@ static const char *row_downtime(const struct subject *x)
     return x->r->downtime;
 }
 
+/* A downtime such as "under 35 min" is the end of its interval already. */
 static const char *row_interval(const struct subject *x)
 {
     const struct sim_estimate e = x->r->row->downtime_s;
 
-    return e.is_known && e.low < e.high && !x->r->row->is_unreliable
+    return e.is_known && e.low < e.high && !x->r->is_bound && !x->r->row->is_unreliable
                ? x->r->cell[HA_COLUMN_INTERVAL].text[HA_FORM_LONG]
                : NULL;
 }
@@ -232,7 +233,9 @@ void cli_details_figures(struct cli_document *doc, const struct cli_details *det
     add_row(doc, &rows, confidence, slo_interval);
     add_columns(doc, details, &rows, HA_COLUMN_RTO, HA_COLUMN_REGION);
     add_columns(doc, details, &rows, HA_COLUMN_COST, HA_COLUMN_CLUSTER_COST);
-    add_row(doc, &rows, "Cluster cost/mo", cluster_cost);
+    if (!d->prices_hosts) {
+        add_row(doc, &rows, "Cluster cost/mo", cluster_cost);
+    }
     if (d->n_compared == 1 || cli_shows_recovery(d)) {
         cli_add_recovery_rows(doc, rows.finding, rows.n);
     }

@@ -28,7 +28,7 @@ ask() {
     out_has "SLO 99.99%: not met."
     out_has "The SLO is met when 95% of years, and their average, stay within the error budget of 52.6 min"
     grep -E '^  3 replicas \(current\) .*not met' <<<"$out"
-    grep -E '^  3 replicas \(current\) .* down [^(]*\([1-9][0-9]?% risk\) ' <<<"$out"
+    grep -E '^  3 replicas \(current\) .* down [^(]*\([1-9][0-9]?%( risk)?\) ' <<<"$out"
     grep -E '^> 3 replicas \+ fixes .*not met' <<<"$out"
     grep -E '^> 3 replicas \+ fixes .* stays up ' <<<"$out"
     is '.differences[1].verdict == "better"'

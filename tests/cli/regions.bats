@@ -364,7 +364,9 @@ spec: {selector: {app: shop}, ports: [{port: 80}]}
 YAML
     nines compare -v "$BATS_TEST_TMPDIR/shop.yaml" --regions one,cold,standby --years 3 -j 1 \
         --survive region --export "json=$BATS_TEST_TMPDIR/all.json"
-    out_has "region outage: met. With a standby region"
+    expect_code 0
+    out_has "For the designs without fixes:"
+    out_has "a standby region: it pays only if fewer than"
     jq -e '[.break_even[].pays_below] | length == 2 and all(. > 0.5 and . < 0.951)' \
         "$BATS_TEST_TMPDIR/all.json"
 }

@@ -172,7 +172,7 @@ no_leftovers() {
         (.start.cost_usd_per_month - $host | fabs) < 0.1 and (.cost_usd_per_month - 2 * $host | fabs) < 0.1 and
         .reason == "the cheapest of those compared that meets the SLO, the RTO and the RPO"' <<<"$out"
     first_page r.html | file first
-    grep -E '^RTO 15 min: met only with' "$BATS_TEST_TMPDIR/first"
+    says r.html '^RTO 15 min .*, not met .* min, met'
     # Only the RTO of one region is marked as a fault.
     [ "$(grep -c ' 0xB34A00 "not met"' "$BATS_TEST_TMPDIR/summary.dat")" = 1 ]
     is_plain r.html

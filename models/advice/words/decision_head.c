@@ -209,13 +209,16 @@ static void add_verdict(struct ha_head *head, struct sim_arena *arena, const cha
                           verdict == HA_SLO_MET ? HA_TONE_FINE : HA_TONE_FAULT, NULL});
 }
 
-/* A design without drills, such as a `kind: System`, has its figures as the answer. */
+/* A design without drills, such as a `kind: System`, has its figures as the answer,
+ * unless they are unreliable. */
 static void add_recommendation(struct ha_head *head, struct sim_arena *arena,
                                const struct ha_decision *d)
 {
     const struct ha_summary *s = d->summary;
 
-    if (d->weakness == NULL) {
+    if (d->weakness == NULL && s->recommended->row->is_unreliable) {
+        add(head, (struct ha_claim){.lead = s->headline, .text = "."});
+    } else if (d->weakness == NULL) {
         add(head, (struct ha_claim){.lead = s->one_line, .text = ""});
     } else {
         add(head, (struct ha_claim){.lead = TEXT("Recommendation: %s", s->action),
