@@ -317,13 +317,13 @@ struct section {
     const char *heading;
     void (*add)(struct cli_document *, const struct cli_details *);
     const char *chart; /* The report's picture for this section, or NULL. */
-    bool is_closed;    /* True if the report shows it only when the reader asks. */
+    bool is_closed;    /* True if the report shows its text only on request. */
 };
 
 static const struct section sections[] = {
     {"Figures", cli_details_figures, .is_closed = true},
     {"Differences", cli_details_differences, .is_closed = true},
-    {"Causes", cli_details_causes, .chart = "causes"},
+    {"Causes", cli_details_causes, .chart = "causes", .is_closed = true},
     {"Outages", cli_details_outages, .is_closed = true},
     {"Findings", cli_details_findings, .chart = "steps"},
     {"The SLO", add_slo, .chart = "years"},
@@ -341,11 +341,18 @@ static void add_section(struct cli_document *doc, const struct cli_details *deta
 
     struct cli_block *heading = doc->last;
     const struct cli_block *first = NULL;
+    const struct plot_picture *picture =
+        details->report != NULL && section->chart != NULL
+            ? cli_report_chart(details->report, section->chart)
+            : NULL;
 
+    cli_report_add_picture(doc, picture);
     if (details->report != NULL && section->is_closed) {
-        heading->kind = CLI_APPENDIX;
-    } else if (details->report != NULL && section->chart != NULL) {
-        cli_report_add_picture(doc, cli_report_chart(details->report, section->chart));
+        if (picture != NULL) {
+            cli_appendix(doc, "The table for each design");
+        } else {
+            heading->kind = CLI_APPENDIX;
+        }
     }
     doc->indent = 2;
     section->add(doc, details);

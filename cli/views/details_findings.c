@@ -12,7 +12,6 @@
 #include "cli/views/details.h"
 #include "cli/views/report_view.h"
 #include "cli/views/steps_view.h"
-#include "models/advice/steps/step_migration.h"
 #include "models/advice/words/decision_words.h"
 
 #define TEXT(...) cli_text(doc, __VA_ARGS__)
@@ -138,11 +137,7 @@ static void add_step(struct cli_document *doc, const struct cli_details *details
     }
     add_line(doc, ha_join(&doc->arena, gain_words(doc, details, step),
                           cost_words(doc, step)));
-    if (step->state ==
-        HA_STEP_PRACTICE) { /* The screen has those of the other steps. */
-        add_line(doc, ha_step_migration(&doc->arena, &d->path, step));
-    }
-    if (details->report != NULL && step->state < HA_STEP_HARMFUL) {
+    if (details->report != NULL && step->state != HA_STEP_HARMFUL) {
         add_diff(doc, d, step);
     }
 }

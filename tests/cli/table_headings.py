@@ -27,6 +27,7 @@ FORMATS = {"%s": [], "%u": [], "%s \\\\ %s": [],  # The user's own names.
            "%s per year": [f"{loss} per year" for loss in LOSSES],
            "%s by cause, per year": [f"{loss} by cause, per year" for loss in LOSSES],
            "%.4g%% confidence interval": ["95% confidence interval"],
+           "%.4g%% confidence": ["95% confidence"],
            "%s at %s%%": ["Years at 99.99%", "30 d periods at 99.9%"],
            "%s within error budget": ["Years within error budget", "Periods within error budget"],
            "SLO %s%%": ["SLO 99.9%"], "RTO %s": ["RTO 15 min"], "RPO %s": ["RPO 1 min"],
@@ -48,7 +49,7 @@ def strings(text):
 
 def design_columns():
     text = source("decision_columns.c")
-    calls = re.findall(r"\badd(?:_failure)?\(s, HA_COLUMN_.*?;|\.heading\.text.*?;", text, re.DOTALL)
+    calls = re.findall(r"\badd(?:_failure)?\(s, HA_COLUMN_[^;]*;|\.heading\.text[^;]*;", text)
     kinds = between(source("decision_columns.h"), "enum ha_column_kind {", "}")
     for kind in re.findall(r"HA_COLUMN_\w+", kinds):
         assert any(kind in call for call in calls), f"found no heading for {kind}"
