@@ -97,24 +97,17 @@ static int check_item(struct sim_arena *arena, const struct ha_yaml *item,
     return code;
 }
 
-static int check_workload(struct ha_design *design, const struct ha_workload *w,
-                          struct sim_err *err)
+static int check_object(struct ha_design *design, const struct ha_yaml *range,
+                        struct sim_err *err)
 {
-    const struct ha_yaml *objects = w->object != NULL ? design->manifests : NULL;
+    const struct ha_yaml *items = ha_yaml_at(range, "spec.limits");
     int code = 0;
 
-    if (design->vcluster.has_limit_range &&
-        (w->synced_by == NULL || ha_syncer_copies_pods(design))) {
-        code = check_item(&design->arena,
-                          ha_yaml_at(design->values, "policies.limitRange"), w, err);
-    }
-    for (uint32_t k = 0; k < ha_yaml_count(objects); k++) {
-        const struct ha_yaml *range = objects->item[k];
-        const bool applies =
-            ha_app_is(range, "LimitRange") && ha_app_are_near(w->object, range);
-        const struct ha_yaml *items = applies ? ha_yaml_at(range, "spec.limits") : NULL;
+    for (uint32_t k = 0; k < design->n_workloads; k++) {
+        const struct ha_workload *w = design->workload[k];
+        const bool applies = w->object != NULL && ha_app_are_near(w->object, range);
 
-        for (uint32_t i = 0; code == 0 && i < ha_yaml_count(items); i++) {
+        for (uint32_t i = 0; applies && code == 0 && i < ha_yaml_count(items); i++) {
             code = check_item(&design->arena, items->item[i], w, err);
         }
     }
@@ -123,10 +116,21 @@ static int check_workload(struct ha_design *design, const struct ha_workload *w,
 
 int ha_limit_ranges_check(struct ha_design *design, struct sim_err *err)
 {
+    const struct ha_yaml *of_chart = ha_yaml_at(design->values, "policies.limitRange");
     int code = 0;
 
     for (uint32_t i = 0; code == 0 && i < design->n_workloads; i++) {
-        code = check_workload(design, design->workload[i], err);
+        const struct ha_workload *w = design->workload[i];
+
+        if (design->vcluster.has_limit_range &&
+            (w->synced_by == NULL || ha_syncer_copies_pods(design))) {
+            code = check_item(&design->arena, of_chart, w, err);
+        }
+    }
+    for (uint32_t i = 0; code == 0 && i < ha_yaml_count(design->manifests); i++) {
+        if (ha_app_is(design->manifests->item[i], "LimitRange")) {
+            code = check_object(design, design->manifests->item[i], err);
+        }
     }
     return code;
 }

@@ -107,8 +107,9 @@ def write_fix(rule, path, findings):
     before = path.read_text()
     for steps in [rule], settings_of(findings):
         if steps and path.read_text() == before:
-            subprocess.run([NINES, "lint", path, "--no-price", "--write",
-                            *(f"--step={step}" for step in steps)], capture_output=True, check=False)
+            flags = [f"--step={step}" for step in steps]
+            subprocess.run([NINES, "lint", path, "--no-price", "--write", *flags],
+                           capture_output=True, check=False)
     return path.read_text() != before
 
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Prints the Kubernetes objects that nines renders for the design in the given files. */
+/* Prints the Kubernetes objects that nines renders for the design in some files. */
 #include <stdio.h>
 
 #include "models/objects/render.h"

@@ -23,8 +23,8 @@ def embedded(keys="", more=""):
 
 
 def deployed(members, keys="", own_keys="", more="", policies=""):
-    return values(f"""backingStore: {{etcd: {{deploy: {{enabled: true, {replicas(members, keys)}}}}}}},
-        {replicas(3, own_keys)}, {more}""", policies)
+    etcd = f"etcd: {{deploy: {{enabled: true, {replicas(members, keys)}}}}}"
+    return values(f"backingStore: {{{etcd}}}, {replicas(3, own_keys)}, {more}", policies)
 
 
 def web(n=2, pod="", main="", image="example.com/web:1", kind="Deployment", spec=""):
@@ -83,8 +83,8 @@ def memory(limit, request="100Mi"):
 
 
 ETCD = "quay.io/coreos/etcd:v3.5.21"
-API_SERVER = web(image="registry.k8s.io/kube-apiserver:v1.34.0",
-                 main=f"command: [kube-apiserver, '--etcd-servers=http://db:2379'], {memory('500Mi')}")
+API_SERVER = web(image="registry.k8s.io/kube-apiserver:v1.34.0", main=f"""{memory('500Mi')},
+    command: [kube-apiserver, '--etcd-servers=http://db:2379']""")
 FULL = host("usage: 80%, nodePools: [{count: 3}]")
 SPOT = host("nodePools: [{name: cheap, count: 2, spot: true}, {name: sure, count: 1}]")
 TWO_NODES = host("zones: [a], nodePools: [{count: 2}]")
