@@ -91,7 +91,8 @@ END
         file app.yaml <"$sample"
         nines show "$(app)" -o json
         unread=$(jq '.not_simulated | length' <<<"$out")
-        (cd "$BATS_TEST_TMPDIR" && "$NINES" lint app.yaml --no-price --fix --reveal | git apply --unidiff-zero)
+        (cd "$BATS_TEST_TMPDIR" && "$NINES" lint app.yaml --no-price --fix --reveal --set 'host.zones={a,b,c}' |
+            git apply --unidiff-zero)
         refute cmp -s "$sample" "$(app)"
         nines lint "$(app)" --no-price --rules shared-zone,no-budget,blocked-drains
         expect_code 0
