@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The text of this slide never shrinks. A page takes the items that fit its height and
- * its number of words, and leaves the others to the next page. If the panel does not fit
- * below the table, all of it moves. The spare height is then shared among the items, and
- * a page with much of it gets larger text. Only the first page has the foot.
+ * its number of words, and leaves the others to the next page. If the panel does not
+ * fit below the table, all of it moves. The spare height is then shared among the
+ * items, and a page with much of it gets larger text. Only the first page has the foot.
  */
 #include "plots/changes_slide.h"
 

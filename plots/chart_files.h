@@ -30,7 +30,8 @@ struct plot_deck {
     const char *page[PLOT_MOST_PAGES]; /* names of charts */
 };
 
-/* As plot_chart_draw. A chart with a finding also becomes the next page. The first chart is the answer, so it needs no finding. */
+/* As plot_chart_draw. A chart with a finding also becomes the next page. The first
+ * chart is the answer, so it needs no finding. */
 int plot_slide_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
                     struct plot_deck *deck, struct sim_err *err);
 

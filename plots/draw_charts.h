@@ -13,7 +13,8 @@ int plot_charts_draw(const struct ha_decision *decision, const struct plot_lead 
                      struct plot_deck *deck, struct sim_err *err);
 
 /* Adds the pages of `changes` to the deck, unless there is nothing to change or to warn
- * of (design_changes.c). With has_nodes, the deck already says how many nodes are needed. */
+ * of (design_changes.c). With has_nodes, the deck already says how many nodes are
+ * needed. */
 int plot_design_changes_draw(const struct ha_decision *decision, bool has_nodes,
                              struct plot_deck *deck, struct sim_err *err);
 

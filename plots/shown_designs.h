@@ -36,7 +36,8 @@ struct ha_table_row;
 struct plot_designs plot_designs_choose(const struct ha_decision *decision,
                                         uint32_t most);
 
-/* Returns "of the recommended design", or "of the current design" if nothing changes. */
+/* Returns "of the recommended design", or "of the current design" if nothing
+ * changes. */
 const char *plot_advised_words(const struct plot_designs *own);
 
 /* Sets the foot of a slide on downtime, which says what the figures rest on. */

@@ -253,9 +253,10 @@ static struct table measure(const struct plot_designs *designs,
     return t;
 }
 
-/* Returns what a table leaves out, as a number that orders the styles. A failure in which
- * the rows differ counts more than the picture, and that more than a failure that is the
- * same in all rows, or a name of three lines. Outcomes do not count, since the failover has a slide of its own. */
+/* Returns what a table leaves out, as a number that orders the styles. A failure in
+ * which the rows differ counts more than the picture, and that more than a failure that
+ * is the same in all rows, or a name of three lines. Outcomes do not count, since the
+ * failover has a slide of its own. */
 static double count_omissions(const struct table *t)
 {
     double sum = t->style.has_members ? 0 : HA_N_COLUMNS;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Which failures each design tolerates: a grid with a row for each design, and a column
- * for each kind of failure. A cell says whether the judged service stays up or goes down,
- * how often and for how long. An outage that the table of designs also has shows the
- * table's figures.
+ * for each kind of failure. A cell says whether the judged service stays up or goes
+ * down, how often and for how long. An outage that the table of designs also has shows
+ * the table's figures.
  */
 #include <math.h>
 
