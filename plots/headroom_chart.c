@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Why does the cluster need these nodes? The deciding pool has a bar for what it offers,
- * and one for what the deciding failure leaves: first today, and then as planned. A line
- * through all bars marks what its pods request.
+ * Why does the cluster need these nodes? The deciding pool has a bar for what it
+ * offers, and one for what the deciding failure leaves: first today, and then as
+ * planned. A line through all bars marks what its pods request.
  */
 #include "plots/headroom_chart.h"
 

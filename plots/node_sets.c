@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * A table with a row for each set of nodes: its name, a block for each of its zones, its
- * count and its cost. All blocks have one scale, and only the recommended ones are blue.
+ * A table with a row for each set of nodes: its name, a block for each of its zones,
+ * its count and its cost. All blocks have one scale, and only the recommended ones are
+ * blue.
  */
 #include "plots/node_sets.h"
 
@@ -80,11 +81,13 @@ static struct ha_name cell_text(const struct table *t, const struct ha_node_set 
                           s->size != NULL && !s->size->is_tolerant ? "*" : "");
     }
     return plot_words("%s%s", ha_money(s->usd_month).s,
-                      s->alternative != NULL && s->size->is_price_estimate ? " (est.)"
-                                                                           : "");
+                      s->alternative != NULL && s->alternative->size.is_price_estimate
+                          ? " (est.)"
+                          : "");
 }
 
-/* Places the headings from right to left, and gives the blocks the width that is left. */
+/* Places the headings from right to left, and gives the blocks the width that is
+ * left. */
 static void lay_out(struct table *t)
 {
     const struct ha_capacity_figures *f = t->d->figures;

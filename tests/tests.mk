@@ -111,7 +111,7 @@ soak-advice: build/nines ## follow the advice for 100 random designs and 30 flee
 	@tests/cli/agreeing_answers.py build/nines 1 20
 	@tests/cli/honest_slides.py build/nines 1 40
 	@tests/cli/deck_laws.py build/nines 1 60
-	@tests/cli/capacity_deck.py build/nines 1 210
+	@tests/cli/capacity_deck.py build/nines 1 240
 	@tests/cli/fair_rows.py build/nines 1 20
 	@tests/cli/one_table.py build/nines 1 24
 	@tests/cli/long_answer.py build/nines 7 76

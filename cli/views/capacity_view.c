@@ -325,7 +325,8 @@ static json_t *headroom_json(const struct ha_pool_headroom *h)
     if (h->n_states == 0) {
         return json_null();
     }
-    json_t *out = json_pack("{s:o, s:s, s:s, s:f}", "pool", cli_json_text(h->pool),
+    json_t *out = json_pack("{s:o, s:s, s:s, s:f}", "pool",
+                            h->pool != NULL ? cli_json_text(h->pool) : json_null(),
                             "resource", cli_resource_name[h->resource], "reserve",
                             reserve_key[h->reserve], "requested", h->requested / unit);
 

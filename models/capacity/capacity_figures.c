@@ -5,9 +5,9 @@
  * The *sets* are the nodes that the decision weighs: today's, and then those of each
  * alternative. Without a what-if, each pool has today's nodes and the planned ones.
  *
- * The *headroom* sets one pool's requests against what a failure leaves of it. These are
- * sums, while the verdict comes from placing each pod, and the two can disagree: pods
- * pack badly, wait for their volumes, move to other pools, or get nodes from an
+ * The *headroom* sets one pool's requests against what a failure leaves of it. These
+ * are sums, while the verdict comes from placing each pod, and the two can disagree:
+ * pods pack badly, wait for their volumes, move to other pools, or get nodes from an
  * autoscaler. Sums cannot tell which it is, so they are given only where they agree.
  */
 #include "models/capacity/capacity_figures.h"
@@ -18,8 +18,9 @@
 #include "models/capacity/capacity_decision.h"
 #include "sim/check.h"
 
-/* Pods that pack badly waste some room. If an order leaves this multiple of the requests
- * even with one node fewer in each zone, then something else has set its size. */
+/* Pods that pack badly waste some room. If an order leaves this multiple of the
+ * requests even with one node fewer in each zone, then something else has set its
+ * size. */
 #define MOST_SPARE 1.25
 
 #define WHOLE UINT32_MAX /* in place of a pool: all nodes */

@@ -171,7 +171,7 @@ nodes: [{name: x, zone: a}, {name: y, zone: b}, {name: z, zone: c}]'
     fleet $guide --set host.usage=20% --tenants 4..20 --charts "$BATS_TEST_TMPDIR/charts"
     valid $schemas/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
     grep -q 'zone-tolerant: ' "$BATS_TEST_TMPDIR/charts/capacity.svg"
-    grep -Eq '<desc>Add nodes before you reach [0-9]+ virtual clusters: the assumed 9 nodes .* up to [0-9]+ virtual clusters.<' \
+    grep -Eq '<desc>Add nodes before you reach [0-9]+ virtual clusters: the assumed 9 nodes .* up to [0-9]+ virtual clusters<' \
         "$BATS_TEST_TMPDIR/charts/capacity.svg"
     grep -Eq '<desc>With [0-9]+ virtual clusters, [0-9]+ pods? stays? Pending if' "$BATS_TEST_TMPDIR/charts/fleet.svg"
     jq -r '.growth.most_virtual_clusters | to_entries[] | "\(.key) \(.value)"' "$BATS_TEST_TMPDIR/out" | file ends
@@ -373,7 +373,7 @@ holds_pods() {
     nines fleet "$eks" --set host.usage.cpu=50% --node-sizes m5.xlarge,c5.xlarge --charts "$BATS_TEST_TMPDIR"
     out_has "Switch to c5.xlarge: you need 3 nodes"
     grep -q '<desc>Switch to c5.xlarge: you need 3 nodes' "$BATS_TEST_TMPDIR/capacity.svg"
-    [ "$(grep -c '>m5.xlarge' "$BATS_TEST_TMPDIR/capacity.svg")" = 1 ]
+    [ "$(grep -c ' rule "m5.xlarge"' "$BATS_TEST_TMPDIR/capacity.dat")" = 1 ]
 }
 
 @test "a count that is not tolerant has a cause, also if only many tenants share nodes" {

@@ -26,7 +26,7 @@ EOF
 }
 
 @test "the decks of random clusters with one to three pools can be shown as they are" {
-    tests/cli/capacity_deck.py "$NINES" 1 14
+    tests/cli/capacity_deck.py "$NINES" 1 16
 }
 
 @test "a what-if has today's nodes and each alternative by zone, and the sums of the order" {

@@ -19,10 +19,10 @@ import sys
 
 from deck_laws import check_deck, check_figures, draw, words
 from followed_advice import main
-from honest_slides import block
+from honest_slides import SOUND, block
 from pool_what_ifs import PLAIN_TYPES, random_pools, write_files
 
-QUESTIONS = [None, "zones", "types", "replicas", "spot", "growth", "nodes"]
+QUESTIONS = [None, "zones", "types", "replicas", "spot", "growth", "nodes", "tenants"]
 
 
 def without_names(text):
@@ -39,7 +39,8 @@ def check_sets(page, decision):
         zones = [box for box in boxes if box["kind"] == "zone" and top < float(box["y"]) < end]
         assert [int(box["name"]) for box in zones] == own["nodes_by_zone"], own
         assert sum(own["nodes_by_zone"]) == own["nodes"], own
-        scales += [(float(b["x"]) - float(a["x"])) / int(a["name"]) for a, b in zip(zones, zones[1:])]
+        scales += [(float(b["x"]) - float(a["x"])) / int(a["name"])
+                   for a, b in zip(zones, zones[1:])]
         texts = [text.text for text in page.body if top < text.middle < end]
         assert ("recommended" in " ".join(texts)) == (own["role"] == "recommended"), texts
         if own["nodes"]:
@@ -84,21 +85,23 @@ def check_capacity_deck(names, answer, screen):
             check_sets(page, decision)
         if page.name == "headroom":
             is_short = any(own["role"] == "too_few" for own in decision["node_sets"])
+            is_alone = len(decision["alternatives"]) == 1
             check_headroom(page, decision["headroom"],
-                           not is_short and ("months" not in answer.get("growth", {})
-                                             or answer["sizes"][-1]["passes"]))
+                           answer["sizes"][-1]["passes"] if is_alone else not is_short)
 
 
 def check(program, seed):
     rng = random.Random(seed)
     question = QUESTIONS[seed % len(QUESTIONS)]
-    form = "dump" if question in ("growth", "spot") else rng.choice(["dump", "host", "eksctl"])
+    form = "dump" if question in ("growth", "spot", "tenants") else rng.choice(
+        ["dump", "host", "eksctl"])
     zones = 1 + seed % 3
     pools = list(random_pools(rng, zones, form, question))
     flags = {None: [], "zones": ["--vary=zones=2,3,4"], "growth": ["--growth=6%/month"],
              "types": ["--node-sizes=" + ",".join(rng.sample(PLAIN_TYPES, 3))],
              "replicas": [f"--replicas={pools[-1].name}={pools[-1].pods},30"],
-             "spot": ["--vary=spot=0%,50%,100%", "--catalog=aws"], "nodes": ["--vary=nodes=1,3,9"]}
+             "spot": ["--vary=spot=0%,50%,100%", "--catalog=aws"], "nodes": ["--vary=nodes=1,3,9"],
+             "tenants": [str(SOUND), "--tenants", rng.choice(["4", "2,5", "2..6"])]}
     check_capacity_deck(*draw(program, "fleet", *write_files(rng, pools, zones, form, question),
                               *flags[question], "--years", "0.1", "--method", "crude"))
 

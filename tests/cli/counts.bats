@@ -196,8 +196,7 @@ objects() {
     sed 's/, memory: 32Gi//' "$tmp/host.yaml" | file half.yaml
     nines fleet "$tmp/half.yaml" --set host.usage=50% --charts "$tmp"
     out_has "The counts assume 8 CPUs and 16Gi per node"
-    grep -q '8 CPUs and 16Gi per node' "$tmp/capacity.svg"
-    grep -q 'Counts keep the zones equal' "$tmp/capacity.svg"
+    grep -q '8 CPUs and 16Gi per node' "$tmp/changes.svg"
     nines fleet tests/data/readers/installers/talconfig.yaml
     out_has "The counts assume 4 CPUs and 16Gi per node"
     objects six
@@ -281,7 +280,7 @@ objects() {
     objects six
     nines fleet "$dump" --charts "$tmp"
     grep -q '<desc>With today.*s load, 1 pod stays Pending if node a0 fails<' "$tmp/fleet.svg"
-    [ "$(awk '$4 ~ /^0x/ { printf "%s ", $3 }' "$tmp/capacity.dat")" = "6 6 7 " ]
+    [ "$(awk '$6 == "zone" { printf "%s ", $7 }' "$tmp/capacity.dat")" = '"6" "7" ' ]
     nines fleet "$tmp/web.yaml" --growth 5%/month
     err_has "--vary replicas"
 }

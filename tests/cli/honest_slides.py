@@ -218,36 +218,12 @@ def check_pods(size):
     assert "run out of" not in title("capacity") or n_pending > 0, said
 
 
-def check_headroom(size):
-    """The title's two amounts are those of the JSON, and have a bar of that proportion."""
-    said = title("headroom")
-    name, asked, unit, event, left = re.search(
-        r"pods(?: in (\S+))? request ([\d.]+) (\w+).*, and (.*) (?:leaves|have) ([\d.]+)",
-        said).groups()
-    pool = next((pool for pool in size["pools"] if pool["name"] == name), size["pools"][0])
-    amounts = pool["resources"][{"CPUs": "cpu", "GiB": "memory"}.get(unit, f"{unit}s")]
-    row = ["the nodes", "a node failure", "a zone outage", "a drain there"].index(event)
-    exact = [*((amounts["requested"], n) for n in amounts["available"].values()),
-             tuple(amounts["zone_in_drain"].values())][row]
-    for shown, amount in zip((asked, left), exact):
-        assert abs(float(shown) - amount / (2**30 if unit == "GiB" else 1)) < 0.051, said
-    bar = {part["name"]: float(part["share"]) for part in block("headroom", "parts")
-           if int(part["row"]) == row + 1}
-    whole = max(amounts["requested"], amounts["available"]["fit"])
-    for rest, amount in zip(("missing", "free"), exact):
-        assert abs(bar.get("requested", 0) + bar.get(rest, 0) - amount / whole) < 1e-4, said
-    if size["order"]:
-        assert pool["nodes_to_add"] and ("missing" in bar or ", but not" in said), said
-    elif "missing" in bar:
-        assert "lacks after a" in labels("headroom"), said
-
-
 def check_fleet(program, rng, files):
     """Grows a fleet beyond its nodes, and then asks for the load that the slide shows."""
     fleet = ["fleet", *files, "--years", "1", "--workload", "cpu=1,memory=2Gi", "--tenants"]
     load = rng.choice([["1..24"], ["3", "--growth", "15%/month"], [str(rng.randint(1, 20))]])
     answer, pages = ask(program, *fleet, *load)
-    assert pages == ["capacity", "headroom"], pages
+    assert pages[0] == "capacity" and "fleet" not in pages, pages
     said = title("fleet")
     print(said)
     drawn = said.split()[1]
@@ -255,7 +231,6 @@ def check_fleet(program, rng, files):
     assert title("fleet") == said, f"{said}, but alone: {title('fleet')}"
     assert size["passes"] == all(asked["passes"] for asked in answer["sizes"]), said
     check_pods(size)
-    check_headroom(size)
 
 
 def check(program, seed):

@@ -82,13 +82,12 @@ eks() {
         fleet "$BATS_TEST_TMPDIR/dump.json" --growth 3.5%/month
 }
 
-@test "the slide explains a short bar for which N+1 adds no node" {
+@test "no slide shows a shortage that the autoscaler makes up for" {
     eks "{$BATCH, desiredCapacity: 3, maxSize: 6, $SCALES}" 6 3
     nines fleet "${files[@]}" --charts "$BATS_TEST_TMPDIR"
-    grep -q "after a zone outage is added by the autoscaler" "$BATS_TEST_TMPDIR/headroom.svg"
-    eks "{$BATCH, desiredCapacity: 3, maxSize: 4, $SCALES}" 6 3
-    nines fleet "${files[@]}" --charts "$BATS_TEST_TMPDIR"
-    grep -q "after a node failure is added by the autoscaler" "$BATS_TEST_TMPDIR/headroom.svg"
+    expect_code 0
+    [ -s "$BATS_TEST_TMPDIR/capacity.svg" ]
+    [ ! -e "$BATS_TEST_TMPDIR/headroom.svg" ]
 }
 
 @test "a group that is at its maximum has it named" {
@@ -159,9 +158,9 @@ strays() {
 }
 
 @test "the slide compares node types by their cost" {
-    nines fleet $POOLS --node-sizes m6i.large,m6i.8xlarge --charts "$BATS_TEST_TMPDIR"
-    awk '$4 ~ /^0x/ { bar[$5] = $3 } END { exit !(bar["\"m6i.8xlarge\""] > 2 * bar["\"m6i.large\""]) }' \
-        "$BATS_TEST_TMPDIR/capacity.dat"
+    nines fleet $POOLS --node-sizes m6i.large,m6i.8xlarge --charts "$BATS_TEST_TMPDIR" -o json
+    jq -e '.decision.node_sets | INDEX(.name) | .["m6i.8xlarge"].usd_per_month > 2 * .["m6i.large"].usd_per_month' <<<"$out"
+    grep -q '>Cost a month<' "$BATS_TEST_TMPDIR/capacity.svg"
 }
 
 @test "a pool has the GPUs of its type, and all copies of an application share them" {

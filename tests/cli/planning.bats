@@ -81,7 +81,7 @@ says() {
     [[ $first == "Add nodes before month $month:"* ]]
     nines report "${asked[@]}" "${host[@]}" "${quick[@]}" -O "$BATS_TEST_TMPDIR/r.html" --charts "$BATS_TEST_TMPDIR"
     grep -qF "$first" "$BATS_TEST_TMPDIR/r.html"
-    grep -qF "<desc>$first" "$BATS_TEST_TMPDIR/capacity.svg"
+    grep -qF "<desc>${first%.}" "$BATS_TEST_TMPDIR/capacity.svg"
 }
 
 @test "each combination has a row, and the load stays when nodes go" {

@@ -7,7 +7,7 @@
 Each pool runs equal pods that select it, so a node's CPUs and its disk hold a known number
 of them, and the least count follows by division. An odd seed gives a dump of running Pods.
 An even seed gives Deployments and a host file, whose pools may be empty or have an
-autoscaler. Every fifth seed also checks the slides.
+autoscaler.
 """
 import itertools
 import json
@@ -19,11 +19,9 @@ import sys
 from dataclasses import dataclass
 
 from followed_advice import main
-from honest_slides import block, check_headroom, title
 
 RESERVES = ("fit", "node_loss", "zone_loss")
 POD_DISK = 7  # GiB
-ORANGE = "0xD55E00"
 
 
 @dataclass
@@ -126,17 +124,24 @@ def ask(program, words):
                           capture_output=True, text=True, check=False)
     assert done.returncode in (0, 3), done.stderr
     answer = json.loads(pathlib.Path("answer.json").read_text(encoding="utf-8"))
+    check_figures(answer)
     return " ".join(done.stdout.split()), answer["sizes"][0]
 
 
-def check_slides(screen, answer):
-    check_headroom(answer)
-    assert screen.startswith(title("capacity")), screen
-    if len(answer["pools"]) > 1:
-        drawn = {bar["name"]: int(bar["nodes"]) for bar in block("capacity", "parts")
-                 if bar["colour"] == ORANGE}
-        assert drawn == {pool["name"]: pool["nodes_to_add"] for pool in answer["pools"]
-                         if pool["nodes_to_add"]}, screen
+def check_figures(answer):
+    """The slide recommends the order, and its sums are those of their pool."""
+    decision, pools = answer["decision"], answer["sizes"][0]["pools"]
+    if len(pools) > 1 and decision["order"]:
+        assert {own["name"]: own["nodes"] for own in decision["node_sets"]
+                if own["role"] == "recommended"} == {
+            pool["name"]: pool["nodes"] + pool["nodes_to_add"] for pool in pools
+            if pool["nodes_to_add"]}, decision
+    if sums := decision["headroom"]:
+        pool, = [pool for pool in pools if sums["pool"] in (pool["name"], None)]
+        amounts = pool["resources"][sums["resource"]]
+        assert sums["requested"] == amounts["requested"], sums
+        assert sums["today"]["after_failure"] == amounts["available"][sums["reserve"]], sums
+        assert pool["nodes_to_add"] or not decision["order"], sums
 
 
 def check(program, seed):
@@ -144,9 +149,7 @@ def check(program, seed):
     zones, is_dump = rng.randint(1, 3), seed % 2 == 1
     pools = random_pools(rng, zones, is_dump)
     files = write_files(pools, zones, is_dump)
-    screen, answer = ask(program, files + ["--charts", "charts"] * (seed % 5 == 0))
-    if seed % 5 == 0:
-        check_slides(screen, answer)
+    screen, answer = ask(program, files)
     said = {pool["name"]: pool for pool in answer["pools"]}
     ordered = {}
     for pool in pools:

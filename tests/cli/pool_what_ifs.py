@@ -241,7 +241,9 @@ def check_views(program, words, decision, has_report):
     commands = [["fleet"], ["report", "-O", "page.html"]]
     for command in commands[:1 + has_report]:
         run(program, *command, *words, "--charts", "charts")
-        assert title("capacity") in (decision["headline"], said), (title("capacity"), said)
+        is_saving = decision["saving"] and not (decision["order"] or decision["alternatives"][1:])
+        lead = f"{decision['saving']['nodes']} node" if is_saving else decision["headline"]
+        assert title("capacity").startswith(lead), (title("capacity"), said)
     if has_report:
         page = html.unescape(pathlib.Path("page.html").read_text(encoding="utf-8"))
         assert said in page, said

@@ -222,12 +222,12 @@ setup() {
     err_has "for --vary, use nines fleet"
 }
 
-@test "a pod that only a large node holds asks for such nodes, and a missing chart is explained" {
+@test "a pod that only a large node holds asks for such nodes, also on the slide" {
     objects dump.json 'workers, (node("a3") | .status.allocatable.cpu = "16"), pod("big"; "a3"; "10")'
     nines fleet "$dump" --growth 10%/month --charts "$tmp/charts"
     expect_code 3
     out_has "only on nodes like a3"
-    err_has "no capacity chart"
+    grep -q '<desc>You need more large nodes' "$tmp/charts/capacity.svg"
 }
 
 @test "growth keeps the effect of a spot eviction on today's load" {

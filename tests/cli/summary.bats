@@ -147,7 +147,7 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     texts "$t/summary.dat" | grep '^Each row is one virtual cluster, simulated on 9 nodes'
     texts "$t/capacity.dat" | head -1 | grep '^Not node-tolerant: '
     texts "$t/capacity.dat" | grep '^zone-tolerant\*: 3'
-    texts "$t/capacity.dat" | tr '\n' ' ' | grep "Not simulated: the tenants"
+    texts "$t/changes.dat" | tr '\n' ' ' | grep "Not simulated: the tenants"
 }
 
 @test "a slide that keeps a design with more downtime says why" {
