@@ -231,7 +231,7 @@ static void put_words(struct drawing *d)
                    NULL);
         return;
     }
-    plot_title(d->chart, all->title, all->purpose);
+    plot_title(d->chart, all->title, all->subtitle);
     plot_foot(
         d->chart,
         plot_words(

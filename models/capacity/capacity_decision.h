@@ -76,8 +76,8 @@ struct ha_capacity_decision {
      * cluster without a what-if could shrink. Either may be NULL. */
     const struct ha_nodes_needed *order, *saving;
     struct ha_capacity_words headline;
-    const char *title;   /* The decision without a full stop, for a slide. */
-    const char *purpose; /* What the counts are for, if the title leaves that out. */
+    const char *title;    /* The decision without a full stop, for a slide. */
+    const char *subtitle; /* What the title leaves out of the headline; or NULL. */
     struct ha_capacity_table table;
     const struct ha_capacity_figures *figures;
     /* All other sentences of the first screen. Their labels are HA_IN_HEAD, Order,

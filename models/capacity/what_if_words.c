@@ -16,6 +16,8 @@
 #define MOST_NAMED                                                                     \
     3 /* rows in a headline; of more, it names the cheapest and the dearest */
 
+#define MOST_TITLE_BYTES 130 /* fit into two lines of a slide */
+
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
 /* ---- parts of sentences ---- */
@@ -202,13 +204,17 @@ static void set_title(struct ha_capacity_decision *d, struct sim_arena *arena)
     if (d->n == 1 && d->saving != NULL && d->order == NULL && d->unread == NULL) {
         d->title = TEXT("%s would be enough%s", ha_counted(arena, d->saving->n, "node"),
                         ha_price_change_words(arena, d->focus->c, NULL, d->saving));
-        d->purpose = purpose;
+        d->subtitle = purpose;
     } else if (is_cheaper_move(d)) {
         d->title = TEXT("%s: %s %s, instead of %s", words->lead, need_words(arena, d),
                         ha_nodes_words(arena, &row->size), row_words(arena, d->focus));
-        d->purpose = purpose;
+        d->subtitle = purpose;
     } else if (d->n > 1 && d->question.ask == HA_ASK_COUNTS && d->told == NULL) {
         d->title = words->lead;
+    } else if (strlen(words->lead) + strlen(words->reason) > MOST_TITLE_BYTES) {
+        d->title = words->lead;
+        d->subtitle =
+            TEXT("%c%s", toupper((unsigned char)*words->reason), words->reason + 1);
     } else {
         d->title = TEXT("%s: %.*s", words->lead, (int)strlen(words->reason) - 1,
                         words->reason);

@@ -80,7 +80,10 @@ def check_capacity_deck(names, answer, screen):
     assert "changes" in names or not re.search("^(Order|Saving|Warning) ", screen, re.MULTILINE)
     for page in check_deck(names):
         if page.name == "capacity":
-            check_figures(without_names(words(page.title)), answer)
+            growth = answer.get("growth", {})
+            loads = [growth[key] / 100 for key in ("headroom_up_to", "short_from") if growth]
+            loads += [point.get("load_factor", 0) for point in growth.get("points", [])]
+            check_figures(without_names(words(page.title)), answer, {"share": loads})
         if page.name == "capacity" and "Nodes by zone" in words(page.body):
             check_sets(page, decision)
         if page.name == "headroom":
@@ -96,14 +99,17 @@ def check(program, seed):
     form = "dump" if question in ("growth", "spot", "tenants") else rng.choice(
         ["dump", "host", "eksctl"])
     zones = 1 + seed % 3
-    pools = list(random_pools(rng, zones, form, question))
+    pools = list(random_pools(rng, max(zones, 2), form, question))
+    for pool in pools:
+        pool.count *= 1 + (zones == 1)  # The pods were counted for two zones.
+    *design, host = write_files(rng, pools, zones, form, question)
     flags = {None: [], "zones": ["--vary=zones=2,3,4"], "growth": ["--growth=6%/month"],
              "types": ["--node-sizes=" + ",".join(rng.sample(PLAIN_TYPES, 3))],
              "replicas": [f"--replicas={pools[-1].name}={pools[-1].pods},30"],
              "spot": ["--vary=spot=0%,50%,100%", "--catalog=aws"], "nodes": ["--vary=nodes=1,3,9"],
              "tenants": [str(SOUND), "--tenants", rng.choice(["4", "2,5", "2..6"])]}
-    check_capacity_deck(*draw(program, "fleet", *write_files(rng, pools, zones, form, question),
-                              *flags[question], "--years", "0.1", "--method", "crude"))
+    check_capacity_deck(*draw(program, "fleet", *design[:1], "-f", host, *flags[question],
+                              "--years", "0.1", "--method", "crude"))
 
 
 if __name__ == "__main__":
