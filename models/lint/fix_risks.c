@@ -12,6 +12,7 @@
  *     zone label, and one small or full node limits the pods on all others. A
  *     preference is no substitute: it replaces the scheduler's default spread, and on
  *     nodes without zone labels nothing spreads the pods then;
+ *   - a required nodeAffinity on such nodes, whose labels are assumed too;
  *   - another selector of a Service. The old one may match labels that pods get while
  *     they run, such as a database's role, or pods that are not in the input;
  *   - a key that only recent versions of an operator have;
@@ -125,6 +126,10 @@ static const char *of_workload(struct sim_arena *arena, const struct ha_design *
         return TEXT("it replaces the pods of %s, which keep their data on no volume "
                     "of their own",
                     w->title);
+    }
+    if (design->host.is_default && strstr(setting, ".nodeSelectorTerms[") != NULL) {
+        return "a required nodeAffinity can leave pods Pending, and the input does not "
+               "show your nodes";
     }
     const struct ha_yaml *recent = ha_yaml_at(w->object, "nines.recent");
 

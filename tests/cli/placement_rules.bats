@@ -112,6 +112,14 @@ ROWS
     says "the scheduler ignores all preferred spread constraints of kv"
 }
 
+@test "on assumed nodes, the rule that avoids spot nodes waits for --step" {
+    etcd 3 "" | file a.yaml
+    nines lint "$t/a.yaml" --set host.whatIf.spot=50% --no-price --rules spot-members --write
+    out_has "No fix changes a file"
+    nines lint "$t/a.yaml" --set host.whatIf.spot=50% --no-price --step spot-members --write
+    grep -q nodeAffinity "$t/a.yaml"
+}
+
 @test "a repeated spread constraint is refused" {
     etcd 3 "$(preferring $NODE $NODE)" | file a.yaml
     ends 2 "$t/a.yaml"
