@@ -7,9 +7,9 @@
 
 It prints nothing if no test is chosen. With ONLY=PART, it takes all tests of the files whose
 path has PART, and the command-line tests that have PART as a word, such as a command's name.
-Else it leaves out those of slow.txt, unless SLOW_TESTS or LONG_TESTS is set.
+Else it leaves out those of slow.txt, unless SLOW_TESTS is set.
 
-    choose.py --slow LOG.tap...     prints slow.txt, from the logs of `make test-all`"""
+    choose.py --slow LOG.tap...     prints slow.txt, from the logs of `make test-slow`"""
 import os
 import pathlib
 import re
@@ -56,7 +56,7 @@ def main():
     only = os.environ.get("ONLY", "")
     files = sorted(path.rglob("*.c")) if path.is_dir() else [path]
     names = [name for file in files for name in names_about(file, only)]
-    takes_all = only or os.environ.get("SLOW_TESTS") or os.environ.get("LONG_TESTS")
+    takes_all = only or os.environ.get("SLOW_TESTS")
     slow = set() if takes_all else {
         name for place, _, name in (line.partition(" ") for line in SLOW.open(encoding="utf-8"))
         if place == path.name}

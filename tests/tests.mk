@@ -30,8 +30,7 @@ test: deps ## the quick tests; ONLY=lint runs all tests of that command, or with
 test-slow: ## the tests of CI: also the slow ones (tests/slow.txt)
 	@SLOW_TESTS=1 $(MAKE) --no-print-directory test
 
-test-all: ## all tests, before a release: also those marked as long
-	@LONG_TESTS=1 $(MAKE) --no-print-directory test
+test-all: test-slow ## before a release: also that one row of a table adds a thing
 	@$(MAKE) --no-print-directory test-rows
 
 test-unit: $(B)/test-unit $(B)/test-contract ## the unit and contract tests alone
@@ -42,7 +41,7 @@ test-unit test-oracle:
 	  echo "== $$t"; ./$$t -j$(JOBS) --filter "$$filter" --tap=$(B)/logs/$${t##*-}.tap || failed=1; \
 	done; exit $$failed
 
-slow-list: ## after `make test-all` on an idle machine: write tests/slow.txt from its times
+slow-list: ## after `make test-slow` on an idle machine: write tests/slow.txt from its times
 	@tests/choose.py --slow $(B)/logs/*.tap > $(B)/slow.txt && cp $(B)/slow.txt tests/slow.txt
 
 # A failure mode, a service and a store are added by one row each.

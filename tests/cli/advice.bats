@@ -20,7 +20,6 @@ ask() {
 }
 
 @test "the guide: keep 3 replicas and fix the selector, for one price in all commands" {
-    mark_long
     mark_statistics
     ask compare -v $guide -f $host --replicas 3,5,7 --slo 99.99
     expect_code 3
@@ -56,7 +55,6 @@ ask() {
 }
 
 @test "the cheapest design that meets the SLO is taken, and its settings are named" {
-    mark_long
     ask compare $corrected --replicas 1,3 --slo 99.5 --survive none --precision 10% -q
     is '.advice | .design == "1 replica" and .rule == "cheapest-that-meets"'
     is '.advice.set | index("controlPlane.statefulSet.highAvailability.replicas=1")'
@@ -69,7 +67,6 @@ ask() {
 }
 
 @test "the exit code is about the design as written, also when its fixes meet the SLO" {
-    mark_long
     ask run -v $guide -f $host --set catalog.zone.major.rate=2/y \
         --set catalog.zone.escalate_prob=0 --slo 99.9 --precision 20%
     expect_code 3
@@ -104,7 +101,6 @@ ask() {
 }
 
 @test "the printed command applies the fixes from any folder" {
-    mark_long
     mkdir -p "$BATS_TEST_TMPDIR/bin" "$BATS_TEST_TMPDIR/my repo/values"
     ln -s "$(realpath "$NINES")" "$BATS_TEST_TMPDIR/bin/nines"
     git init -q "$BATS_TEST_TMPDIR/my repo"
@@ -127,6 +123,5 @@ ask() {
 }
 
 @test "followed advice gives what it promises, for random designs and hosts" {
-    mark_long
     tests/cli/followed_advice.py "$NINES" 1 2
 }

@@ -97,7 +97,6 @@ quick=(--method crude --years 2 -j 1)
 }
 
 @test "the patch of a plan holds the changed objects" {
-    mark_long
     nines plan -v $web --slo 90 --method crude --years 300 -j 1 --patch "$BATS_TEST_TMPDIR/plan.yaml"
     expect_code 0
     out_has "1 pod is assumed to be enough"

@@ -196,7 +196,6 @@ EOF
 }
 
 @test "two revisions make a short comment" {
-    mark_long
     local i
     for i in $(seq 12); do web "w$i" 3; done | file old.yaml
     for i in $(seq 12); do web "w$i" $((i > 2 ? 1 : 3)); done | file new.yaml
@@ -209,7 +208,6 @@ EOF
 }
 
 @test "the comment has the dollars, and points to the need that causes most of a change" {
-    mark_long
     pair() {
         web front "$1" | sed 's/^          image: .*/&\n          env: [{name: DB_HOST, value: "zk:80"}]/'
         web zk "$2" | sed 's/kind: Deployment/kind: StatefulSet/; s/nginx:1.27/zookeeper:3.9/'

@@ -80,7 +80,6 @@ ranked() {
 }
 
 @test "fixes that can be applied lead, and single pods with data share one line" {
-    mark_long
     {
         web db 1 | sed 's/kind: Deployment/kind: StatefulSet/; s/nginx:1.27/postgres:17/'
         web wiki 1 | needs db | sed 's/API_HOST/DB_HOST/' | exposed
@@ -108,7 +107,6 @@ ranked() {
 }
 
 @test "--write makes the leading fixes in a folder, and leaves a namesake alone" {
-    mark_long
     local d=$BATS_TEST_TMPDIR/repo
     mkdir "$d"
     { web front 3 | needs api | exposed; web api 1; } >"$d/a.yaml"
@@ -233,7 +231,6 @@ ranked() {
 }
 
 @test "a row agrees with run --service on nodes that are 90 % full" {
-    mark_long
     { web a 2; web b 1 | sed 's/250m/100m/'; } | file app.yaml
     local full=("$BATS_TEST_TMPDIR/app.yaml" --set host.usage=90% -j 1 --method biased --precision 15% -o json)
     nines audit "${full[@]}"

@@ -36,7 +36,6 @@ like_plain() {
 }
 
 @test "the overrides can be pasted into a host file" {
-    mark_long
     nines calibrate configs/incidents/sample.csv
     { cat configs/hosts/three-zones.yaml; sed -n '/^overrides:/,$p' "$BATS_TEST_TMPDIR/out"; } |
         file host.yaml

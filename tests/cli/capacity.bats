@@ -167,7 +167,6 @@ nodes: [{name: x, zone: a}, {name: y, zone: b}, {name: z, zone: c}]'
 }
 
 @test "growth: each reserve ends at the count that is named" {
-    mark_long
     fleet $guide --set host.usage=20% --tenants 4..20 --charts "$BATS_TEST_TMPDIR/charts"
     valid $schemas/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
     grep -q 'zone-tolerant: ' "$BATS_TEST_TMPDIR/charts/capacity.svg"
@@ -199,7 +198,6 @@ nodes: [{name: x, zone: a}, {name: y, zone: b}, {name: z, zone: c}]'
 }
 
 @test "formats for programs do not hide that not all tenants fit" {
-    mark_long
     local full=("$guide" --set host.tenants=20)
     for words in "place -o json" "trace --lose zone=a -o json" "run -o csv ${quick[*]}" \
         "sweep replicas=3,5 -o csv ${quick[*]}" "compare --replicas 3,5 -o csv ${quick[*]}"; do
@@ -266,7 +264,6 @@ dns_stays_down() {
 }
 
 @test "in a drill, a full host leaves a pod Pending; a priority or an autoscaler helps" {
-    mark_long
     [ "$(dns_stays_down --set host.usage=50%)" -eq 0 ]
     [ "$(dns_stays_down --set host.usage=85%)" -ge 2 ]
     [ "$(dns_stays_down --set host.usage=85% --set $dns.priorityClassName=system-cluster-critical \
@@ -295,12 +292,10 @@ nodePools: [{count: 3, allocatable: {cpu: 4, memory: 16Gi}}]"' <<<"$case")"
 
 # Each host takes over a CPU second. `make soak-advice` tries 30.
 @test "random hosts: the advised count passes, one step less fails, and all commands agree" {
-    mark_long
     tests/cli/random_fleets.py "$NINES" "$BATS_TEST_TMPDIR" 1 "${RANDOM_FLEETS:-5}"
 }
 
 @test "the report of a host with tenants has a section on capacity" {
-    mark_long
     nines report $guide --set host.tenants=6 --precision 20% -j 1 --out "$BATS_TEST_TMPDIR/r.html"
     expect_code 0
     grep -q '>Capacity<' "$BATS_TEST_TMPDIR/r.html"
@@ -308,7 +303,6 @@ nodePools: [{count: 3, allocatable: {cpu: 4, memory: 16Gi}}]"' <<<"$case")"
 }
 
 @test "the chart of the nodes agrees with fleet at each count" {
-    mark_long
     load=(--set host.usage=20% --workload "cpu=2,memory=4Gi")
     fleet $guide "${load[@]}" --tenants 1..16 --charts "$BATS_TEST_TMPDIR"
     # The line has the first and the last count of each step.
@@ -356,7 +350,6 @@ holds_pods() {
 }
 
 @test "another type keeps prefix delegation, and a configured pod limit" {
-    mark_long
     local prefixes='kubernetesNetworkConfig: {ipFamily: IPv6}' from to
     for from in m5.large m5.4xlarge m5.8xlarge t2.large; do
         eks "$prefixes" "instanceType: $from"

@@ -80,7 +80,6 @@ EOF
 }
 
 @test "the schema of the values follows the chart" {
-    mark_long
     as_json() { /usr/bin/python3 -c 'import json, sys, yaml; print(json.dumps(yaml.safe_load(sys.stdin)))'; }
     three_on_k3s
     as_json <"$values" | file k3s.json

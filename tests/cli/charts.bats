@@ -139,7 +139,6 @@ EOF
 }
 
 @test "a sound design on nodes with long names: the nodes get short names" {
-    mark_long
     for node in a1 b1 c1; do
         cat <<EOF
 ---
@@ -209,7 +208,6 @@ ET.parse(sys.argv[1])' "$BATS_TEST_TMPDIR/odd/downtime.svg"
 }
 
 @test "a report or export can go into the folder that --charts creates" {
-    mark_long
     quick=(configs/designs/single-replica.yaml --years 2 --method crude -j 1)
     new=$BATS_TEST_TMPDIR/new
     nines compare "${quick[@]}" --vary lease=15,30 --charts "$new/a/" --report "$new/a/r.html"

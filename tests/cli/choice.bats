@@ -45,7 +45,6 @@ holds() {
 }
 
 @test "only --survive none gives up the node failure during a drain" {
-    mark_long
     nines compare "$(members 5)" --replicas 3,5 --survive node -o json
     is '.advice.design == "5 replicas"'
     nines compare "$(members 5)" --replicas 3,5 --survive none -o json
@@ -53,7 +52,6 @@ holds() {
 }
 
 @test "--survive drain is the question to which 5 is the answer" {
-    mark_long
     nines compare "$(members 3)" --replicas 3,5,7 --survive zone,drain --years 20 -o json
     is '.advice.design == "5 replicas" and .advice.survive == {loss: "zone,drain", met: false, met_after_steps: true, verdict: "missed"}'
     valid $schemas/nines-compare-v1.schema.json "$BATS_TEST_TMPDIR/out"
@@ -73,7 +71,6 @@ holds() {
 }
 
 @test "plan and audit take --survive drain" {
-    mark_long
     nines plan "$(members 3)" --vary replicas=3,5,7 --slo 99.9 --survive drain -o json
     is '.advice.design == "5 replicas"'
     nines audit "$zk" --survive drain --years 2 -o json
@@ -84,7 +81,6 @@ holds() {
 }
 
 @test "pods that cost nothing are not multiplied: the fewest that tolerate the most" {
-    mark_long
     pods Deployment proxy 2 'containers: [{name: a, image: proxy}], affinity: {podAntiAffinity:
         {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname,
         labelSelector: {matchLabels: {app: proxy}}}]}}' | file proxy.yaml
@@ -93,7 +89,6 @@ holds() {
 }
 
 @test "while it is open how many pods a store needs, the table is for a majority and no number is named" {
-    mark_long
     nines compare "$(ledger)" --replicas 3,5 --years 2 --export "json=$BATS_TEST_TMPDIR/open.json"
     expect_code 0
     head -1 <<<"$out" | grep -F 'first settle whether ledger needs a majority'
@@ -106,7 +101,6 @@ holds() {
 }
 
 @test "an open question leaves the verdict undecided, and gives no patch" {
-    mark_long
     nines compare "$(ledger)" --replicas 3,4 --years 20 --set host.whatIf.zones=2 --survive zone
     expect_code 4
     nines compare "$(ledger)" --replicas 3,5 --years 5 --fix
@@ -115,7 +109,6 @@ holds() {
 }
 
 @test "eight designs have eight rows, and a warning names its rows" {
-    mark_long
     nines compare "$(members 3)" --set host.usage=40% --replicas 1,3,5,7 --vary zones=3,2 --years 2 -v \
         --export "json=$BATS_TEST_TMPDIR/8.json"
     expect_code 0
@@ -127,7 +120,6 @@ holds() {
 }
 
 @test "the zones that a control plane has are its current design, and a third site is not free" {
-    mark_long
     file rooms.yaml <<<'{kind: ControlPlane, catalog: on-prem, nodes: 3, zones: [room-a, room-b]}'
     nines compare "$BATS_TEST_TMPDIR/rooms.yaml" --replicas 3,5 --vary zones=2,3 --precision 20% \
         --survive zone --charts "$BATS_TEST_TMPDIR" -o json
@@ -144,6 +136,5 @@ holds() {
 }
 
 @test "the rows do not depend on the seed, no tolerated failure is given up, and all formats agree" {
-    mark_long
     tests/cli/fair_rows.py "$NINES" 1 2
 }

@@ -71,7 +71,6 @@ both() {
 }
 
 @test "both jobs judge every service of a folder, in at most 15 lines and without a secret" {
-    mark_long
     { app a 3; app b 3; } >manifests/app.yaml
     commit
     { app a 3; app b 1; } >manifests/app.yaml
@@ -105,7 +104,6 @@ both() {
 }
 
 @test "both jobs follow a moved folder, and read one that archives leave out" {
-    mark_long
     mkdir manifests/shop
     app a 3 >manifests/shop/a.yaml
     app b 3 >manifests/b.yaml
@@ -153,7 +151,6 @@ both() {
 }
 
 @test "each revision has its own host" {
-    mark_long
     cp "$root/configs/designs/embedded-etcd.yaml" vcluster.yaml
     commit
     printf 'overrides:\n  change.outage.rate: 10/y\n' >>host.yaml
@@ -186,7 +183,6 @@ stops_and_passes() {
 }
 
 @test "both jobs render each revision with its own values file" {
-    mark_long
     command -v helm || skip "helm is not installed"
     mkdir -p chart/templates
     echo '{apiVersion: v2, name: a, version: 1.0.0}' >chart/Chart.yaml
@@ -202,7 +198,6 @@ stops_and_passes() {
 }
 
 @test "both jobs render each revision of an overlay" {
-    mark_long
     command -v kustomize || skip "kustomize is not installed"
     mkdir prod
     app a 2 >manifests/app.yaml
@@ -212,7 +207,6 @@ stops_and_passes() {
 }
 
 @test "both jobs give a script the files of its own revision" {
-    mark_long
     app a 3 >manifests/app.txt
     printf '#!/bin/sh\nsed "s/replicas: 3/$(cat "$1")/" "$2"/app.txt\n' >render
     chmod +x render
@@ -231,7 +225,6 @@ stops_and_passes() {
 }
 
 @test "the comment of compare has minutes, dollars, the lost tolerance and the line" {
-    mark_long
     cd "$root" || return
     nines compare configs/designs/{embedded-etcd,single-replica}.yaml --fail-on worse \
         --set-for single-replica:controlPlane.backingStore.etcd.embedded.enabled=true \
@@ -248,7 +241,6 @@ stops_and_passes() {
 }
 
 @test "among many changed values the comment finds the one that costs the downtime" {
-    mark_long
     cd "$root" || return
     nines compare configs/designs/guide-corrected.yaml configs/designs/guide.yaml \
         --precision 20% -o markdown

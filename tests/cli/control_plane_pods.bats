@@ -156,7 +156,6 @@ YAML
 }
 
 @test "a database in the cluster is not passed as an external one" {
-    mark_long
     local k3s=tests/data/readers/manifests/k3s-on-mysql.yaml m=$BATS_TEST_TMPDIR/m.yaml
     local gate=(--survive node --years 1 -q) address
 

@@ -79,7 +79,6 @@ EOF
 }
 
 @test "a site costs its price while it has a machine" {
-    mark_long
     rooms '[{zone: colo, price: 900/month}]'
     nines compare -f "$rooms" --vary zones=2,3 --years 2 -o json
     [ "$(jq -c '[.designs[].design.cost_usd_per_month | .sites, .host | . * 1]' \

@@ -274,7 +274,6 @@ objects() {
 }
 
 @test "the slides of an application and of one zone show what was asked" {
-    mark_long
     nines fleet "$tmp/web.yaml" -f "$tmp/host.yaml" --years 1 --charts "$tmp" -o json
     [ "$(jq -c '[.growth.points[].virtual_clusters]' <<<"$out")" = '[1]' ]
     objects six
@@ -295,22 +294,18 @@ objects() {
 }
 
 @test "law: a change of type asks for no more nodes than an even dump of that type needs" {
-    mark_long
     tests/cli/capacity_laws.py "$NINES" resized 1 12
 }
 
 @test "law: an answer that says enough asks for no more nodes, and a star has a cause" {
-    mark_long
     tests/cli/capacity_laws.py "$NINES" enough 1 12
 }
 
 @test "law: a capacity slide has the screen's headline and the JSON's numbers" {
-    mark_long
     tests/cli/capacity_laws.py "$NINES" slide 1 5
 }
 
 @test "law: the count is near that of an independent packing" {
-    mark_long
     tests/cli/capacity_laws.py "$NINES" least 1 20
 }
 

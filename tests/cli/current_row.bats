@@ -21,7 +21,6 @@ current() {
 }
 
 @test "a value of the file is current: with an index, without effect, or in another unit" {
-    mark_long
     current "etcd whenUnsatisfiable: DoNotSchedule" $guide \
         "$etcd.scheduling.topologySpreadConstraints[0].whenUnsatisfiable" ScheduleAnyway DoNotSchedule
     current "etcd retentionPolicy: Retain" $guide $etcd.persistence.volumeClaim.retentionPolicy Delete Retain
@@ -31,7 +30,6 @@ current() {
 }
 
 @test "a default of the chart, the cluster, the distribution or Kubernetes is current" {
-    mark_long
     current "priorityClassName: not set" $guide \
         controlPlane.statefulSet.scheduling.priorityClassName system-cluster-critical null
     current "gp3 data volumes" $guide dataClass fast gp3

@@ -167,7 +167,6 @@ settings() {
 }
 
 @test "--replicas NAME= varies that workload, and judges a service that needs it" {
-    mark_long
     app "$(variable API_URL http://api)" "$(pods Deployment api 1 "$plain")"
     flags=(--method crude --years 20 -j 1)
     nines compare "$BATS_TEST_TMPDIR/app.yaml" --replicas api=1,3 "${flags[@]}" -o json

@@ -172,7 +172,6 @@ without_released() {
 }
 
 @test "a picture that differs from its example's chart fails, and --write draws it" {
-    mark_long
     page=$BATS_TEST_TMPDIR/page.md
     picture=$BATS_TEST_TMPDIR/capacity.svg
     printf '    $ nines fleet %s --tenants 2 --years 1 --charts x\n\n![x](capacity.svg)\n' \

@@ -9,7 +9,6 @@ load application_helpers
 embedded=configs/designs/embedded-etcd.yaml
 
 @test "every size of an etcd without volumes gets them, and three members win" {
-    mark_long
     pods StatefulSet store 3 'containers: [{name: c, image: etcd, volumeMounts: [{name: data, mountPath: /data}]}],
         volumes: [{name: data, emptyDir: {}}]' | file store.yaml
     answers 0 '.advice | .design == "3 replicas" and
@@ -18,13 +17,11 @@ embedded=configs/designs/embedded-etcd.yaml
 }
 
 @test "five replicas with their fixes never tolerate less than three" {
-    mark_long
     mark_statistics
     tests/cli/equal_terms.py "$NINES" 1 1 # more: make soak-advice
 }
 
 @test "without a requirement, further sites are one option" {
-    mark_long
     file sites.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, catalog: on-prem, zones: {a: 3},
         sites: [{zone: b, price: 9000/month}, {zone: c, price: 9000/month}]}'
     nines compare "$BATS_TEST_TMPDIR/sites.yaml" --replicas 5,3 --export json="$BATS_TEST_TMPDIR/all.json"
@@ -34,7 +31,6 @@ embedded=configs/designs/embedded-etcd.yaml
 }
 
 @test "three members on two nodes get a third node, also without a requirement" {
-    mark_long
     file two.yaml <<<'{apiVersion: nines/v1, kind: Host, catalog: on-prem, zones: [a], nodePools: [{count: 2}]}'
     file values.yaml <<<'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}'
     nines compare "$BATS_TEST_TMPDIR/values.yaml" -f "$BATS_TEST_TMPDIR/two.yaml" --replicas 1,3
@@ -43,7 +39,6 @@ embedded=configs/designs/embedded-etcd.yaml
 }
 
 @test "rows that share a simulation name its row, and -v says when a verdict is fragile" {
-    mark_long
     nines compare configs/designs/guide.yaml --replicas 3,5 --slo 99.95 --export json="$BATS_TEST_TMPDIR/all.json" -v
     tr -s ' \n' ' ' <<<"$out" | grep 'The SLO may be missed at the high end'
     jq -e '.advice.summary.rows | map(.result_of) == [null, null, .[1].name] and .[1].slo_met_share == .[2].slo_met_share' \
@@ -53,7 +48,6 @@ embedded=configs/designs/embedded-etcd.yaml
 }
 
 @test "a design with thousands of restarts makes a comparison neither partial nor undecided" {
-    mark_long
     nines compare $embedded --replicas 3,5 --slo 99.95 \
         --set controlPlane.statefulSet.resources.requests.memory=128Mi --set controlPlane.statefulSet.resources.limits.memory=512Mi
     expect_code 3
@@ -79,14 +73,12 @@ embedded=configs/designs/embedded-etcd.yaml
 }
 
 @test "a disk that lint warns of is no option" {
-    mark_long
     nines compare $embedded --vary dataClass=gp3,sc1 --years 2 --method crude
     out_has 'sc1 data volumes'
     refute grep '^Option .*sc1' <<<"$out"
 }
 
 @test "a full screen has the licence, the range and its steps" {
-    mark_long
     nines compare configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml --replicas 3,5 --slo 99.95
     tr -s ' \n' ' ' <<<"$out" | grep 'Assumptions .* Real downtime may be'
     grep '^Warning .*licence' <<<"$out"

@@ -9,7 +9,6 @@ load application_helpers
 # With a hard spread, five members on three nodes block every drain. A run of 7 million events
 # gives that design 3,070 minutes a year. On enough nodes, runs give 1,220 to any size.
 @test "a size on too few nodes gets a wide interval, and threads change no byte" {
-    mark_long
     local jobs
     file home.yaml <<<'{apiVersion: nines/v1, kind: Host, catalog: homelab, zones: [home],
         nodePools: [{count: 3, capacity: {cpu: 8, memory: 32Gi}}]}'

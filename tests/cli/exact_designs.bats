@@ -44,7 +44,6 @@ two_of_three=0.0078054  # 3 q^2 (1 - q) + q^3
 three_of_five=0.0012924 # 10 q^3 (1 - q)^2 + 5 q^4 (1 - q) + q^5
 
 @test "2 of 3 copies among 4 pods agree with the formula, and with both simulations" {
-    mark_long
     store db 4 cockroach start --join=db-0.db | file db.yaml
     agrees 0.015070 "$BATS_TEST_TMPDIR/db.yaml" "${crashes[@]}" # 1 - p^4 - 4 q p^3
     nines run "$BATS_TEST_TMPDIR/db.yaml" "${crashes[@]}" --method biased --years 1500 -o json
@@ -54,7 +53,6 @@ three_of_five=0.0012924 # 10 q^3 (1 - q)^2 + 5 q^4 (1 - q) + q^5
 }
 
 @test "copies in 2 + 1 + 1 zones, and shards with masters, agree with their formulas" {
-    mark_long
     near() { # FORMULA: the last interval, made twice as wide, has it
         first crude
         jq -e ".unavailability | (.estimate - $1 | fabs) < .high - .low" "$BATS_TEST_TMPDIR/crude"
@@ -73,12 +71,10 @@ three_of_five=0.0012924 # 10 q^3 (1 - q)^2 + 5 q^4 (1 - q) + q^5
 }
 
 @test "a quorum of 3 of 5 agrees with the binomial formula and with simulation" {
-    mark_long
     agrees $three_of_five $zk "${crashes[@]}" --replicas 5
 }
 
 @test "so do a plain StatefulSet of etcd, and a Deployment that needs 2 of 3" {
-    mark_long
     file etcd.yaml <<<'{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kv}, spec: {replicas: 3,
       template: {metadata: {labels: {app: kv}}, spec: {containers: [{name: a, image: etcd}]}}}}'
     agrees $two_of_three "$BATS_TEST_TMPDIR/etcd.yaml" "${crashes[@]}"

@@ -32,7 +32,6 @@ ask() {
 }
 
 @test "replicas of the default store are compared on one that can be shared" {
-    mark_long
     ask compare default.yaml --replicas 1,3 --years 2
     expect_code 0
     valid "$root/$schemas/nines-compare-v1.schema.json" json
@@ -62,7 +61,6 @@ ask() {
 }
 
 @test "a dearer design is recommended only for a gain that is not noise" {
-    mark_long
     mark_statistics
     # A larger CPU request only costs money. Three nodes instead of one save hours.
     ask compare default.yaml --vary controlPlane.statefulSet.resources.requests.cpu=900m,200m --precision 10%
@@ -73,7 +71,6 @@ ask() {
 }
 
 @test "the address of a single controller stays when nodes are added" {
-    mark_long
     cat >k0s.yaml <<'END'
 apiVersion: k0sctl.k0sproject.io/v1beta1
 kind: Cluster
@@ -85,7 +82,6 @@ END
 }
 
 @test "an undecided SLO is no reason to pay for more replicas" {
-    mark_long
     mark_statistics
     ask compare etcd.yaml -f two-zones.yaml --replicas 3,7 --slo 99.95 --years 30
     is '.advice | .start.verdict == "undecided" and .design == "3 replicas" and .rule == "cheapest-undecided"'
@@ -94,7 +90,6 @@ END
 }
 
 @test "plan does not pass over a cheaper design because it is undecided" {
-    mark_long
     mark_statistics
     echo 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}' >embedded.yaml
     # 92% of the years are within the budget in two zones, and 95% in three.
@@ -104,7 +99,6 @@ END
 }
 
 @test "plan leaves a saving that needs a migration as an option" {
-    mark_long
     mark_statistics
     ask plan etcd.yaml --slo 99 --vary allReplicas=1,3 --precision 20% --survive none
     expect_code 0
@@ -113,7 +107,6 @@ END
 }
 
 @test "plan recommends no migration that misses the SLO too" {
-    mark_long
     ask plan default.yaml --slo 99.9999 --vary replicas=1,3 --vary store=database.embedded,etcd.embedded --precision 20%
     expect_code 3
     is '.advice | .design == "1 replica" and .rule == "cheapest-without-migration"'
@@ -154,6 +147,5 @@ END
 }
 
 @test "all commands and formats agree on the verdict, the recommended design and its cost" {
-    mark_long
     "$root/tests/cli/agreeing_answers.py" "$NINES" 4 4
 }

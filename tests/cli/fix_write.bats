@@ -75,7 +75,6 @@ END
 }
 
 @test "run, compare and plan print the diff of their advice, or write it" {
-    mark_long
     nines run in/web.yaml --set workloads.web.scales=true --precision 30% -j 1 --fix --reveal --export json=json
     expect_code 0
     [ "$(head -1 out)" = '--- a/in/web.yaml' ]

@@ -205,7 +205,6 @@ node() {
 }
 
 @test "an eksctl group grows into all its zones, beside the DaemonSets of EKS" {
-    mark_long
     # A t3.medium has 17 pod slots, of which 15 are free: 99 pods need 7 nodes, or else 6.
     app 99 'cpu: 10m'
     for n in 1 2; do

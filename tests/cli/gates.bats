@@ -33,7 +33,6 @@ designs=configs/designs
 }
 
 @test "report draws charts, and says that --fail-on does not act" {
-    mark_long
     nines report $designs/single-replica.yaml --slo 99.999 --fail-on slo "${quick[@]}" \
         -O "$BATS_TEST_TMPDIR/page.html" --charts "$BATS_TEST_TMPDIR/charts"
     expect_code 0
@@ -42,7 +41,6 @@ designs=configs/designs
 }
 
 @test "noise is not offered as a gain, and a third room is not called free" {
-    mark_long
     nines compare $designs/guide-corrected.yaml --replicas 3,5 -j 1
     grep -E '^  5 replicas .* stays up +stays up ' <<<"$out"
     refute out_has 'would save'

@@ -109,10 +109,7 @@ sized() {
     answers "$1" ".sizes[0] | $2" fleet "${@:3}" -j 1 --method crude --years 1
 }
 
-# Marks, as the first line of a test. tests/support/marks.h explains them.
-mark_long() {
-    [ -n "${LONG_TESTS:-}" ] || skip "long: make test-all runs it"
-}
+# A mark, as the first line of a test. tests/support/marks.h explains it.
 mark_statistics() {
     [ -z "${SANITIZED:-}" ] || skip "only statistics: make test runs it"
 }

@@ -295,7 +295,6 @@ END
 }
 
 @test "a file of plan --patch with hidden values says so, and only its owner reads it" {
-    mark_long
     cat >web.yaml <<'END'
 apiVersion: apps/v1
 kind: Deployment

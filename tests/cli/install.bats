@@ -73,7 +73,6 @@ listing() {
 }
 
 @test "uninstall restores the prefix, also after an upgrade that drops a page" {
-    mark_long
     mkdir -p "$prefix"/{bin,share/man/man1}
     touch "$prefix/bin/other"
     before=$(listing "$prefix")

@@ -115,7 +115,6 @@ refused() {
 }
 
 @test "installers: the imported file gives the answer of the original" {
-    mark_long
     for name in talconfig.yaml k0sctl.yaml kubespray.yaml kubespray.ini cluster-api.yaml eksctl.yaml; do
         "$NINES" import $data/$name | file plane.yaml
         "$NINES" import $data/$name --host | file host.yaml

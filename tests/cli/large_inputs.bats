@@ -12,7 +12,6 @@ dump() { awk -v nodes=6 -v pods=90 -v form="$1" -f tests/bench/dump.awk; }
 padding() { yes "$(printf '%999s' '')" | head -n 9000; }
 
 @test "a large dump gives the answers of a small one, in every form" {
-    mark_long
     local command dir=$BATS_TEST_TMPDIR
 
     for command in "import" "place $design --all -f" "run $design --years 2 --reproducible -o json -f"; do
@@ -58,7 +57,6 @@ padding() { yes "$(printf '%999s' '')" | head -n 9000; }
 }
 
 @test "a file of more than 4 GiB is refused at once" {
-    mark_long
     truncate -s 5G "$BATS_TEST_TMPDIR/dump.yaml"
     nines import "$BATS_TEST_TMPDIR/dump.yaml"
     expect_code 2

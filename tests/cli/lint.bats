@@ -29,7 +29,6 @@ rules_found() {
 }
 
 @test "each finding has a price, the most expensive one comes first" {
-    mark_long
     nines lint $guide "${quick[@]}" -o json
     expect_code 3
     valid $schemas/nines-lint-v1.schema.json "$BATS_TEST_TMPDIR/out"
@@ -43,7 +42,6 @@ rules_found() {
 }
 
 @test "the four mistakes have prices, also those that cost next to nothing" {
-    mark_long
     nines lint $guide -o json --progress none
     expect_code 3
     valid $schemas/nines-lint-v1.schema.json "$BATS_TEST_TMPDIR/out"
@@ -128,7 +126,6 @@ risky=needless-volume,hidden-limits
 }
 
 @test "a fix goes into the file whose value counts" {
-    mark_long
     file base.yaml <<'YAML'
 controlPlane:
   coredns:
@@ -151,7 +148,6 @@ YAML
 }
 
 @test "a value of --set is in no file: --fix leaves it, and says so by its exit code" {
-    mark_long
     nines lint $guide --set controlPlane.coredns.deployment.replicas=1 --rules single-dns \
         --fix --strict
     expect_code 3
@@ -228,7 +224,6 @@ PY
 }
 
 @test "run and compare end with the worst mistakes, a report lists all" {
-    mark_long
     sed 's/app: vcluster-etcd/app: vcluster-ectd/' $guide >"$BATS_TEST_TMPDIR/typo.yaml"
     nines run -v "$BATS_TEST_TMPDIR/typo.yaml" --years 1 --method crude
     out_has "typo.yaml:93:16"
@@ -246,7 +241,6 @@ PY
 }
 
 @test "run lists the dearest mistake first, not the most severe one" {
-    mark_long
     nines run -v $guide --progress none
     sed -n '/^ *Findings/,$p' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/list"
     sed -n 2p "$BATS_TEST_TMPDIR/list" | grep -E "$guide:[0-9:]+ no-selector" # a warning

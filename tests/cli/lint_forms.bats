@@ -235,7 +235,6 @@ print(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=2)
 }
 
 @test "a third site has a price, and is no free fix" {
-    mark_long
     printf 'kind: ControlPlane\ncatalog: on-prem\nzones: [a, b]\n' >cp.yaml
     nines lint cp.yaml --progress none
     out_has "5 nodes do not change that"

@@ -82,7 +82,6 @@ answer() {
 
 # etcd issue 11836: the larger site has a majority by itself.
 @test "a write over two sites is fast or slow, by the site of the leader" {
-    mark_long
     mark_statistics
     far=(--set 'zones={a,b},nodes=5,roundTrips[0].zones={a,b},roundTrips[0].time=60ms')
     [ "$(answer '.design.write_time_s | .fastest_leader < 0.01 and
@@ -104,7 +103,6 @@ answer() {
 }
 
 @test "63 members and 99 machines are ready within the time that a test may take" {
-    mark_long
     for size in nodes=63 nodes=99,etcd.placement=external,etcd.members=63; do
         nines run $three --set $size --max-time 1s -j 1
         out_has "stopped by the time limit"

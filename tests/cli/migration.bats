@@ -82,7 +82,6 @@ says() {
 }
 
 @test "a step to another design says it too, and volumes that a step makes hold no pod yet" {
-    mark_long
     vcluster 'etcd: {deploy: {enabled: true}}' 1 >a.yaml
     nines compare -v a.yaml --replicas 1,3 --years 300 -j 1 --export json=json
     grep -E '^Migration +A running etcd keeps its members' <<<"$out"
@@ -147,7 +146,6 @@ says() {
 }
 
 @test "a step names a change of members, and --write warns before it lists its changes" {
-    mark_long
     vcluster 'etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 1}}}}' 1 >a.yaml
     nines lint a.yaml --rules single-replica --years 20 -j 1 -o json
     jq -e '.advice.steps[0].title | test("3 members of etcd")' out
@@ -170,7 +168,6 @@ says() {
 }
 
 @test "three members of a deployed etcd grow by member add, without a restore" {
-    mark_long
     vcluster 'etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}' 3 >a.yaml
     nines compare a.yaml --replicas 3,5 --survive drain -j 1 --precision 30%
     out_has "member add"
@@ -183,7 +180,6 @@ says() {
 }
 
 @test "a step names a change of the store, and is left out if it gives up --rpo" {
-    mark_long
     echo 'controlPlane: {statefulSet: {image: {repository: loft-sh/vcluster-oss}}}
 snapshots: {auto: {schedule: "0 * * * *", storage: {type: s3, s3: {url: "s3://example/vc"}}}}' >a.yaml
     nines run a.yaml -j 1 --precision 30% -o json

@@ -28,7 +28,6 @@ setup() {
 }
 
 @test "a design whose difference to its neighbour is vague gets a total of its own" {
-    mark_long
     nines compare configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml --replicas 3,5,7 \
         --survive zone -o json
     expect_code 4 # as written, its zones are luck
@@ -37,7 +36,6 @@ setup() {
 }
 
 @test "a varied assumption recommends no design, in any output" {
-    mark_long
     nines compare "$tmp/default.yaml" --vary catalog.node.drain.rate=50/y,1/y "${short[@]}" -v \
         --charts "$tmp/charts" --export json="$tmp/json"
     [[ $out == 'Recommendation: none'* ]]
@@ -50,7 +48,6 @@ setup() {
 }
 
 @test "-v begins with the first two lines of the first screen, and has one headline" {
-    mark_long
     local command first
     for command in run 'compare --replicas 3,5'; do
         read -ra command <<<"$command"
@@ -72,13 +69,11 @@ setup() {
 }
 
 @test "the slide names the migration of the recommended design" {
-    mark_long
     nines compare "$tmp/default.yaml" --replicas 1,3 --survive node "${short[@]}" --charts "$tmp/charts"
     pdftotext "$tmp/charts/slides.pdf" - | tr '\n' ' ' | grep 'create a new cluster'
 }
 
 @test "plan takes a step that needs a migration only if it meets the SLO" {
-    mark_long
     local plan=(plan "$tmp/default.yaml" --vary 'lease=15,30' --precision 30% -j 1 -o json)
 
     nines "${plan[@]}" --slo 99.999
@@ -99,7 +94,6 @@ setup() {
 @test "a saving shows what it gives up, and says what it assumes" {
     local design=(configs/designs/guide-corrected.yaml -f "$tmp/eks.yaml" -j 1 --precision 30%)
 
-    mark_long
     echo '{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, metadata: {name: c, region: eu-west-1},
            availabilityZones: [eu-west-1a, eu-west-1b, eu-west-1c],
            managedNodeGroups: [{name: a, instanceType: m6i.2xlarge, desiredCapacity: 9}]}' | file eks.yaml
@@ -111,7 +105,6 @@ setup() {
 }
 
 @test "another design gets no credit for a failure that the free fixes tolerate" {
-    mark_long
     echo '{apiVersion: nines/v1, kind: ControlPlane, catalog: on-prem, zones: [a, b],
            loadBalancer: {failover: none}}' | file address.yaml
     nines report "$tmp/address.yaml" --replicas 3,5 --survive drain --precision 15% -j 1 -O "$tmp/page.html"
@@ -120,7 +113,6 @@ setup() {
 }
 
 @test "the step for an external etcd names the API servers, and the SLO says whose it is" {
-    mark_long
     file plane.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, catalog: on-prem, etcd: {placement: external}}'
     nines run "$BATS_TEST_TMPDIR/plane.yaml" --precision 20% -j 1
     out_has "Recommendation: keep the design"

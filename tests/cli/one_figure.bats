@@ -9,7 +9,6 @@ load application_helpers
 gke=(tests/data/steady/vcluster.yaml -f tests/data/steady/gke.yaml)
 
 @test "totals differ by their printed differences, and causes add up" {
-    mark_long
     nines compare "${gke[@]}" --replicas 3,5,7 --slo 99.95 -o json
     is '[.designs[].services[0]] as $s | [.differences[].difference_min_per_year.estimate] as $d |
         all(0, 1; ($s[. + 1].downtime_min_per_year.estimate - $s[.].downtime_min_per_year.estimate
@@ -29,7 +28,6 @@ gke=(tests/data/steady/vcluster.yaml -f tests/data/steady/gke.yaml)
 }
 
 @test "report gives the figures of compare" {
-    mark_long
     nines compare "${gke[@]}" --replicas 3,5,7 --reproducible --charts "$BATS_TEST_TMPDIR/a"
     expect_code 0
     nines report "${gke[@]}" --replicas 3,5,7 --charts "$BATS_TEST_TMPDIR/b" -O "$BATS_TEST_TMPDIR/r.html"

@@ -39,7 +39,6 @@ holds() {
 }
 
 @test "seven pods that repel each other need seven nodes, and the other sizes are compared" {
-    mark_long
     host a,b,c 2
     members kubernetes.io/hostname
     for sizes in --replicas=3,5,7 --vary=replicas=3,5,7; do
@@ -78,7 +77,6 @@ holds() {
 }
 
 @test "a lucky seven does not buy five, the virtual IP is named, and today has the total of run" {
-    mark_long
     file k0sctl.yaml <<END
 apiVersion: k0sctl.k0sproject.io/v1beta1
 kind: Cluster
@@ -105,7 +103,6 @@ END
 }
 
 @test "the fix that a node failure needs leads, although others save more" {
-    mark_long
     host a 3
     members
     nines run "$tmp/members.yaml" -f "$tmp/host.yaml" --catalog on-prem --survive node -j 1 -o json
@@ -128,7 +125,6 @@ END
 }
 
 @test "no slide has flags or lines of files, and none overprints a text" {
-    mark_long
     members
     echo 'controlPlane: {coredns: {enabled: true}}' >"$tmp/one.yaml"
     nines compare "$tmp/one.yaml" "$tmp/members.yaml" configs/designs/guide.yaml \
@@ -154,7 +150,6 @@ END
 }
 
 @test "a plan keeps the store if more of its members, or a third zone, will do" {
-    mark_long
     nines plan configs/designs/guide.yaml --survive drain --slo 99.5 --precision 20% -j 1 -o json
     jq -e '.advice.set | any(test("etcd.deploy.*replicas=5")) and (any(test("embedded")) | not)' <<<"$out"
     nines plan configs/designs/guide-corrected.yaml --set 'host.zones={a,b}' --survive zone --slo 99 \

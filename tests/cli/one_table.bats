@@ -13,7 +13,6 @@ room() {
 }
 
 @test "all formats have one table and name every change, in one, two and three zones" {
-    mark_long
     tests/cli/one_table.py "$NINES" 6 8
 }
 
@@ -68,7 +67,6 @@ room() {
 }
 
 @test "a what-if shows no further zones, which the JSON still lists" {
-    mark_long
     room
     nines compare "$t/room.yaml" --vary etcd.electionTimeout=1s,5s --precision 20% -j 1 --export "json=$t/a.json"
     expect_code 0
@@ -101,7 +99,6 @@ room() {
 }
 
 @test "the default store is the current one, and no interim design moves it" {
-    mark_long
     file plain.yaml <<<'{sync: {toHost: {ingresses: {enabled: true}}}}'
     answers 0 '.advice.summary.rows[0].current' compare "$t/plain.yaml" \
         --vary store=database.embedded,etcd.deploy "${quick[@]}"

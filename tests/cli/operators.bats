@@ -85,7 +85,6 @@ END
 }
 
 @test "the fixes of lint change the resource, and cure what they found" {
-    mark_long
     NINES=$PWD/${NINES#"$PWD/"}
     for sample in "$samples"/*.yaml; do
         file app.yaml <"$sample"

@@ -176,16 +176,13 @@ k0s() {
 }
 
 @test "each what-if of the HA guide has the right answer in both orders" {
-    mark_long
     tests/cli/varied_settings.py "$NINES" guide "${short[@]}"
 }
 
 @test "reversing the values does not change the recommendation" {
-    mark_long
     tests/cli/varied_settings.py "$NINES" 1 4 "${short[@]}"
 }
 
 @test "the page on the HA guide shows what its commands print" {
-    mark_long
     tests/docs/examples.py "$NINES" docs/ha-guide.md
 }

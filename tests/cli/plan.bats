@@ -57,7 +57,6 @@ quick=(--vary "replicas=1,3" --sure 50% --years 20 --method crude --progress non
 }
 
 @test "the charts compare the designs that were simulated" {
-    mark_long
     nines plan $design --slo 50 --charts "$BATS_TEST_TMPDIR/charts" "${quick[@]}"
     expect_code 0
     for chart in downtime causes inputs pareto; do
@@ -72,7 +71,6 @@ quick=(--vary "replicas=1,3" --sure 50% --years 20 --method crude --progress non
 }
 
 @test "causes that no design can change are named as the limit" {
-    mark_long
     nines plan $design --slo 99.99 --sure 90% --vary replicas=3 --years 300 --method crude \
         --progress none -o json
     expect_code 3

@@ -71,7 +71,6 @@ says() {
 }
 
 @test "growth compounds the tenants, and screen, report and chart name the same month" {
-    mark_long
     local month asked=("$guide" --tenants 3 --growth 10%/month)
     answers 3 '[.growth.months[].virtual_clusters] == [3, 3, 4, 4, 4, 5, 5, 6, 6, 7, 8, 9, 9]
         and [.sizes[].passes] == [true, false]

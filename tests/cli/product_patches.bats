@@ -104,7 +104,6 @@ ROWS
 }
 
 @test "the check stops a second Alertmanager without peers, and a smaller RabbitMQ" {
-    mark_long
     pods StatefulSet alerts 1 'containers: [{name: a, image: alertmanager}]' >a.yaml
     pods StatefulSet alerts 2 'containers: [{name: a, image: alertmanager}]' >b.yaml
     migrates

@@ -99,7 +99,6 @@ simulates() {
 
 # A budget over all pods keeps every workload, and allows every eviction.
 @test "a pruned design agrees with the whole one" {
-    mark_long
     {
         pods Deployment web 1 "$(sized 500m)"
         for i in 1 2 3; do pods Deployment "w$i" 2 "$(sized 2)"; done

@@ -122,7 +122,6 @@ agrees() {
 }
 
 @test "the pattern one changes no number" {
-    mark_long
     nines run "$web" --years 50 -j 1 -o json
     alone=$(jq -c '.services, .recovery' <<<"$out")
     nines run "$web" --years 50 -j 1 -o json --set regions.pattern=one
@@ -145,7 +144,6 @@ agrees() {
 }
 
 @test "compare --regions prices the second host, and offers etcd only a restore" {
-    mark_long
     nines compare "$web" --regions one,cold,active --years 20 -j 1 -o json
     is '[.designs[].design] | map(.name) == ["one", "cold", "active"] and
         .[1].cost_usd_per_month.regions == 0 and
@@ -203,7 +201,6 @@ agrees() {
 
 # Each region is cut off for 1 hour, twice a year. A tenth of this hits all regions.
 @test "a quorum across three regions stops only for what they share" {
-    mark_long
     file plane.yaml <<'YAML'
 kind: ControlPlane
 nodes: 4
@@ -248,7 +245,6 @@ YAML
 }
 
 @test "reads need no failover beside a writer, so their break-even is not about it" {
-    mark_long
     nines compare configs/designs/single-replica.yaml --regions one,active -j 1 --years 30 -o json \
         --set controlPlane.backingStore.database.external.enabled=true \
         --set controlPlane.backingStore.database.external.dataSource=mysql://db
@@ -320,7 +316,6 @@ quorum_is() {
 }
 
 @test "the charts show the regions, and what their loss does" {
-    mark_long
     nines compare "$web" --regions one,standby --survive region --years 2 -j 1 \
         --charts "$BATS_TEST_TMPDIR/charts"
     cd "$BATS_TEST_TMPDIR/charts"
@@ -341,7 +336,6 @@ quorum_is() {
 
 # In so few years, hardly a failover fails. One that always fails gains nothing.
 @test "the break-even does not rest on a few failed failovers" {
-    mark_long
     file shop.yaml <<'YAML'
 apiVersion: apps/v1
 kind: Deployment

@@ -11,7 +11,6 @@ downtime() {
 }
 
 @test "the name of a file changes no number" {
-    mark_long
     for design in "$spread" configs/designs/embedded-etcd.yaml; do
         cp "$design" "$BATS_TEST_TMPDIR/prod.yaml"
         cp "$design" "$BATS_TEST_TMPDIR/zz.yaml"

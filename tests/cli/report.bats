@@ -99,7 +99,6 @@ no_leftovers() {
 }
 
 @test "the first page has the advice of compare, what to set, and the load of the host" {
-    mark_long
     nines compare configs/designs/guide-corrected.yaml -f configs/hosts/three-zones.yaml \
         --set host.tenants=4 --replicas 1,3 --years 200 --method crude --slo 99 -o json \
         --survive none --report "$BATS_TEST_TMPDIR/e.html"
@@ -114,7 +113,6 @@ no_leftovers() {
 }
 
 @test "without a fleet, a full host is judged as it is, as compare does" {
-    mark_long
     local full=(configs/designs/guide-corrected.yaml --set host.usage=80% --years 1)
 
     nines report "${full[@]}" -O "$BATS_TEST_TMPDIR/f.html"
@@ -124,7 +122,6 @@ no_leftovers() {
 }
 
 @test "too few nodes lead the page, with the figures of fleet" {
-    mark_long
     fleet=(configs/designs/guide-corrected.yaml --workload "cpu=2,memory=4Gi" --tenants 6..7)
     nines fleet "${fleet[@]}" --years 1 -o json
     nodes=$(jq '.sizes[1].nodes_needed.zone_loss' <<<"$out")
@@ -162,7 +159,6 @@ no_leftovers() {
 }
 
 @test "regions: RTO and RPO met or missed, whole hosts in each row, and the true reason" {
-    mark_long
     nines compare configs/applications/web.yaml --regions one,active --slo 90 --rto 15m --rpo 1m \
         --years 80 --method crude -j 1 -o json --report "$BATS_TEST_TMPDIR/r.html" \
         --charts "$BATS_TEST_TMPDIR"
@@ -197,7 +193,6 @@ no_leftovers() {
 }
 
 @test "each fix has its minutes and its diff" {
-    mark_long
     sed '/labelSelector: *# .2./,+2d' configs/designs/guide-corrected.yaml | file loose.yaml
     nines report "$BATS_TEST_TMPDIR/loose.yaml" --precision 20% -O "$BATS_TEST_TMPDIR/f.html"
     expect_code 0
@@ -274,7 +269,6 @@ replays() {
 }
 
 @test "the outage is the largest cause that the advice avoids, before and after the fix" {
-    mark_long
     nines report configs/designs/guide.yaml --set catalog.zone.major.rate=1/y --years 40 \
         --method crude -O "$BATS_TEST_TMPDIR/o.html"
     expect_code 0
@@ -299,7 +293,6 @@ replays() {
 }
 
 @test "a report says why it simulates more nodes than it recommends" {
-    mark_long
     nines report configs/designs/guide-corrected.yaml --workload cpu=1 --tenants 20 --replicas 3,7 \
         --years 1 -O "$BATS_TEST_TMPDIR/n.html" --charts "$BATS_TEST_TMPDIR/charts"
     expect_code 0

@@ -8,7 +8,6 @@ browser=tests/cli/browser/browser.py
 quick=(--precision 10% -j 1 --reproducible)
 
 @test "reports fit a phone and six pages of A4, and no labels overlap" {
-    mark_long
     t=$BATS_TEST_TMPDIR
     nines report -f configs/designs/guide.yaml -f configs/hosts/three-zones.yaml \
         --set host.usage=40% --replicas 3,5,7 --slo 99.99 "${quick[@]}" -O "$t/three.html"

@@ -45,7 +45,6 @@ paste_lines() {
 }
 
 @test "law: a broken link is worse; its repair passes, and so do tags, labels and annotations" {
-    mark_long
     "$root/tests/cli/broken_links.py" "$NINES" 1 3 3
 }
 
@@ -486,7 +485,6 @@ members() {
 }
 
 @test "downtime that a longer paired run does not confirm fails no change" {
-    mark_long
     for n in 2 3; do
         needs=(users search prices reviews media) variables=
         for name in "${needs[@]}"; do
@@ -512,7 +510,6 @@ members() {
 }
 
 @test "the fix for a hanging rollout is a repair, and hides no other downtime" {
-    mark_long
     wiki() {
         part wiki 1 "volumeMounts: [{name: data, mountPath: /data}], ${1:-}" \
             'volumes: [{name: data, persistentVolumeClaim: {claimName: wiki}}]'

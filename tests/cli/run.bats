@@ -244,7 +244,6 @@ EOF
 # 60 failures a year of three links; two of three links have the leader at one end, and
 # without pre-vote each return there costs an election: 40 a year.
 @test "links that fail: plain simulation and importance sampling agree" {
-    mark_long
     for method in crude biased; do
         nines run -f configs/designs/guide-corrected.yaml --years 60 --method $method \
             --seed 3 -o json --set catalog.link.failure.rate=20/y \
@@ -256,7 +255,6 @@ EOF
 }
 
 @test "the range from inputs: printed, in JSON, and gone when all inputs are exact" {
-    mark_long
     design=configs/designs/guide.yaml
     nines run -v $design --precision 20%
     expect_code 0

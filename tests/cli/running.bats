@@ -49,7 +49,6 @@ EOF
 }
 
 @test "recorded drills: all agree, or have their reason" {
-    mark_long
     tests/cli/recorded_drills.py "$NINES" "$tmp"
 }
 

@@ -158,7 +158,6 @@ setup() {
 }
 
 @test "the laws of capacity hold for random dumps" {
-    mark_long
     tests/cli/dump_laws.py "$NINES" 1 8
 }
 

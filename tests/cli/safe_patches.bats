@@ -290,7 +290,6 @@ END
 }
 
 @test "after --write of any command, the check is not worse and the autoscaler's maximum fits" {
-    mark_long
     cd "$root"
     tests/cli/harmless_patches.py "$NINES" 0 3
 }

@@ -6,7 +6,6 @@
 load helpers
 
 @test "every shipped scenario follows the schema and goes as it expects" {
-    mark_long
     for file in configs/scenarios/*.yaml; do
         /usr/bin/python3 - "$file" <<'EOF'
 import json, sys, yaml, jsonschema
@@ -21,7 +20,6 @@ EOF
 
 # The ranges hold 90 % of the recoveries, with other seeds, too.
 @test "recoveries last as long as the constants of Kubernetes, etcd and client-go say" {
-    mark_long
     nines trace --scenario configs/scenarios/failover-times.yaml --repeat 1000
     expect_code 0
     [ "$(grep -c ': met in' "$BATS_TEST_TMPDIR/out")" -ge 19 ]

@@ -56,7 +56,6 @@ is_explained() {
 }
 
 @test "run: the requirement that gave the exit code, then the worst failure and its line" {
-    mark_long
     nines run $guide --slo 99.9 --survive zone
     expect_code 3
     fits
@@ -71,7 +70,6 @@ is_explained() {
 }
 
 @test "run: a single database is the single point of failure, and its remedy has a row" {
-    mark_long
     { pods Deployment web 3 'containers: [{name: c, image: web, env: [{name: DB_HOST, value: db}]}]'
       pods Deployment db 1 'containers: [{name: c, image: redis}]'; } | file app.yaml
     nines run "$BATS_TEST_TMPDIR/app.yaml" --slo 99
@@ -108,7 +106,6 @@ is_explained() {
 }
 
 @test "compare: an SLO that no design meets stands in the head, and a worse change is line 1" {
-    mark_long
     nines compare configs/designs/embedded-etcd.yaml --replicas 3,5 --slo 99.999
     expect_code 3
     fits
@@ -136,7 +133,6 @@ is_explained() {
 }
 
 @test "compare: different clusters get a second cost, and each of ten designs has a row" {
-    mark_long
     nines compare configs/designs/embedded-etcd.yaml --replicas 1,2,3,4,5 --vary zones=2,3 \
         --slo 99.9/30d --years 2 --method crude
     fits

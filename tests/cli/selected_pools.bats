@@ -104,7 +104,6 @@ pools() {
 }
 
 @test "a selector or an affinity gives the same answers of run, audit, fleet and place" {
-    mark_long
     tests/cli/spelled_selectors.py "$NINES" "$BATS_TEST_TMPDIR" 1 1
 }
 

@@ -60,7 +60,6 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 }
 
 @test "run draws a deck, with the whole outage of a single replica" {
-    mark_long
     nines run configs/designs/single-replica.yaml --slo 90 --years 100 --method crude --charts "$t/c"
     err_has "slides.pdf (summary, causes, failover"
     grep -E '<desc>If the worst node fails, the API pauses for [0-9.]+ min' "$t/c/failover.svg"
@@ -70,7 +69,6 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 }
 
 @test "the lead slide has each compared size, also one that needs more nodes" {
-    mark_long
     nines compare configs/designs/embedded-etcd.yaml --set host.whatIf.zones=2 --replicas 3,7 \
         --precision 20% --charts "$t" -o json
     jq -e 'any(.advice.summary.rows[]; .proposed and (.title | startswith("7")))' <<<"$out"
@@ -78,7 +76,6 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 }
 
 @test "shared machines have no placement slide, and nothing reroutes a fixed address" {
-    mark_long
     file inventory.yaml <<<'all: {hosts: {m1: {}, m2: {}, m3: {}}, children: {
         kube_control_plane: {hosts: {m1: {}, m2: {}}}, kube_node: {hosts: {m3: {}}},
         etcd: {hosts: {m1: {}, m2: {}, m3: {}}}}}'
@@ -94,7 +91,6 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 }
 
 @test "a zone that is called zone-a is not called zone zone-a" {
-    mark_long
     file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [zone-a, zone-b, zone-c],
         nodePools: [{count: 2, capacity: {cpu: 8, memory: 32Gi}}]}'
     files=(configs/designs/embedded-etcd.yaml -f "$t/host.yaml" --years 1 --method crude --charts "$t/c")
@@ -107,7 +103,6 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 }
 
 @test "a growing fleet shows the drain at the first load that is too large" {
-    mark_long
     # The other node of the zone holds three pods, so the fourth has no place.
     tight_fleet fleet --tenants 1..30
     expect_code 3
@@ -120,7 +115,6 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 }
 
 @test "the long name of a proposed design is whole on each page" {
-    mark_long
     file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b],
         nodePools: [{name: main, count: 4, price: 0.2/h, capacity: {cpu: 8, memory: 32Gi}}]}'
     nines compare configs/designs/single-replica.yaml -f "$t/host.yaml" \
@@ -133,13 +127,11 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 }
 
 @test "a report on nodes begins its deck with them" {
-    mark_long
     tight_fleet report --tenants 4 --years 2 -O "$t/r.html"
     err_has "slides.pdf (capacity, changes, summary"
 }
 
 @test "a summary that is taller than a slide still gets a page in 16:9" {
-    mark_long
     nines compare configs/designs/single-replica.yaml --vary "lease=$(seq -s, 20 34)" \
         --years 2 --method crude --charts "$t"
     refute grep -qx 'height = 540' "$t/summary.gp"
@@ -171,7 +163,6 @@ EOF
 }
 
 @test "a design without a measured share of years has its downtime in place of a bar" {
-    mark_long
     file low.yaml <<<'controlPlane: {statefulSet: {resources: {limits: {memory: 290Mi}}}}'
     nines compare "$t/low.yaml" --vary store=database.embedded,etcd.embedded --slo 99.9 --charts "$t/c"
     grep 'Share not measured; the downtime is' "$t/c/years.dat"

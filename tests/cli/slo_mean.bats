@@ -31,7 +31,6 @@ ask() {
 }
 
 @test "compare, sweep and plan judge the mean" {
-    mark_long
     for command in "compare --replicas 3,5" "sweep replicas=3,5" "plan --vary replicas=3,5"; do
         read -ra words <<<"$command"
         nines "${words[@]}" -f "${design[@]}" "${slo[@]}" -j 1 --precision 20%
@@ -42,7 +41,6 @@ ask() {
 }
 
 @test "a report says that the mean misses the SLO" {
-    mark_long
     nines report "${design[@]}" "${slo[@]}" -j 1 --precision 20% -O "$BATS_TEST_TMPDIR/report.html"
     grep -qE 'not met\.</strong> Expected downtime is .*, [0-9]{3,}% of the error budget' "$BATS_TEST_TMPDIR/report.html"
 }

@@ -26,7 +26,6 @@ adds_up() {
 }
 
 @test "a fix that does harm is in no patch, and has its reason" {
-    mark_long
     mark_statistics
     ask run -v tenant.yaml -f two-halls.yaml
     adds_up
@@ -48,7 +47,6 @@ adds_up() {
 }
 
 @test "the largest gain comes first although it costs money, and --write gives it" {
-    mark_long
     ask run tickets.yaml --write --set workloads.seats.scales=true
     adds_up
     [[ $err == "Run 2 replicas of seats and make 2 more fixes: "*" a month (now: "* ]]
@@ -64,7 +62,6 @@ adds_up() {
 }
 
 @test "with an SLO only what meets it is bought, and a larger gain is still shown" {
-    mark_long
     ask run -v tickets.yaml --slo 99.9
     expect_code 0
     out_has "Optional: run 2 replicas of seats."
@@ -90,7 +87,6 @@ adds_up() {
 }
 
 @test "compare and plan agree on 3 or 5 nodes, and name the third room" {
-    mark_long
     mark_statistics
     ask compare -v servers.yaml --replicas 3,5 --slo 99.9 --precision 5%
     adds_up
@@ -104,7 +100,6 @@ adds_up() {
 }
 
 @test "plan keeps the survival of a zone unless it is waived, and says what the cheapest gives up" {
-    mark_long
     mark_statistics
     corrected=$OLDPWD/configs/designs/guide-corrected.yaml
     ask plan "$corrected" --slo 99.5 --vary allReplicas=1,3 --precision 10% --patch cheap.yaml
@@ -150,7 +145,6 @@ END
 }
 
 @test "compare begins at the files, also when no row is their design" {
-    mark_long
     ask compare tickets.yaml --service tickets --replicas seats=2,3 --precision 20% --write \
         --set workloads.seats.scales=true
     adds_up
@@ -175,7 +169,6 @@ chain() {
 }
 
 @test "single pods of one chain are one step, and so are the fixes of one rule" {
-    mark_long
     chain 3 1
     ask run chain.yaml
     is '.advice.steps[0] | .rule == "single-replica" and .advised and .survives == "zone" and
@@ -188,7 +181,6 @@ chain() {
 }
 
 @test "among the fixes of one rule, the one that harms and the one that gains are found" {
-    mark_long
     mark_statistics
     chain 3 2
     ask lint chain.yaml -f two-halls.yaml --set workloads.s3.needs=2 --set Deployment/s3.spec.replicas=3 \
@@ -202,7 +194,6 @@ chain() {
 }
 
 @test "the choice names the guess that moves the difference, not one that hits both designs" {
-    mark_long
     mark_statistics
     # Five nodes gain only in the outages that take a part of a room, so those are made frequent.
     # With --survive none, no third room is proposed. Five nodes run already, or they would need a requirement.
@@ -213,7 +204,6 @@ chain() {
 }
 
 @test "the failover of a single store is a step with its gain, its way and its rank, in run and lint" {
-    mark_long
     chain 2 2
     store=(--set Deployment/s2.spec.replicas=1 --set 'Deployment/s2.spec.template.spec.containers[0].image=redis:7.4'
         -f "$OLDPWD/configs/hosts/only-node-crashes.yaml")

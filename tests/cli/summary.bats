@@ -70,7 +70,6 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
 }
 
 @test "a crowded deck keeps its migration" {
-    mark_long
     nines compare configs/designs/guide.yaml --vary "lease=$(seq -s, 50 60)" --slo 99.99 \
         --years 4 --method biased --charts "$BATS_TEST_TMPDIR"
     texts "$BATS_TEST_TMPDIR/changes.dat" | grep -x Migration
@@ -92,7 +91,6 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
 }
 
 @test "before and after have the same ticks" {
-    mark_long
     nines report configs/designs/guide.yaml --set catalog.zone.major.rate=1/y --years 40 \
         --method crude -j 1 -O "$BATS_TEST_TMPDIR/o.html"
     awk '/class="gantt"/ { n++ } /text-anchor="middle">[+]/ { split($0, part, /[">]/)
@@ -102,7 +100,6 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
 }
 
 @test "equal designs with long names: the slide fits, and only --charts has the savings" {
-    mark_long
     t=$BATS_TEST_TMPDIR
     for i in 1 2 3 4 5 6 7 8 9 10; do
         sed "s/\"name\": \"stress\"/\"name\": \"$(printf 'WIDE-name-%.0s' 1 2 3 4 5 6)$i\"/" \
@@ -117,7 +114,6 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
 }
 
 @test "labels name designs, not flags" {
-    mark_long
     nines compare configs/designs/guide.yaml --vary zones=2,3 --years 1 --method crude -j 1 \
         --vary controlPlane.statefulSet.resources.requests.cpu=600m --charts "$BATS_TEST_TMPDIR"
     grep -q ' downtime "2 zones, requests.cpu: 600m' "$BATS_TEST_TMPDIR/summary.dat"
@@ -125,7 +121,6 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
 }
 
 @test "where hosts differ, no chart mixes the cost of a design with that of its cluster" {
-    mark_long
     t=$BATS_TEST_TMPDIR
     nines compare configs/designs/guide-corrected.yaml --vary nodes=3,5 --years 2 --method biased \
         -j 1 --charts "$t" -o json
@@ -151,7 +146,6 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
 }
 
 @test "a slide that keeps a design with more downtime says why" {
-    mark_long
     t=$BATS_TEST_TMPDIR
     file one.yaml <<<'{sync: {toHost: {ingresses: {enabled: true}}}}'
     nines compare "$t/one.yaml" --replicas 1,3 --slo 99 --precision 20% -j 1 \

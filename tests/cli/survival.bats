@@ -104,7 +104,6 @@ EOF
 }
 
 @test "the node fails after the first eviction of the drain, or after the last" {
-    mark_long
     embedded a 3
     for seed in 1 2 3 4 5 6 7 8; do
         nines trace "$design" --replicas 7 --lose node --repeat 1 --seed $seed -o json
@@ -127,7 +126,6 @@ EOF
 }
 
 @test "no service tolerates more than one that it needs, and each drill can be repeated" {
-    mark_long
     tests/cli/drill_laws.py "$NINES" "$BATS_TEST_TMPDIR" 12
 }
 

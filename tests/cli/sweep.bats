@@ -132,7 +132,6 @@ sweep() {
 }
 
 @test "equal bytes for any number of threads, in every format" {
-    mark_long
     for format in table wide json csv markdown; do
         sweep replicas=1..3 zones=1..2 --slo 99.9 -o $format -j1
         cp "$BATS_TEST_TMPDIR/out" "$BATS_TEST_TMPDIR/one"
@@ -150,7 +149,6 @@ sweep() {
 }
 
 @test "a sweep that is killed goes on, and ends with the bytes of one that was not" {
-    mark_long
     store=$BATS_TEST_TMPDIR/sweep.db
     line=("$design" replicas=1..4 nodes=2..4 --years 40 --method crude -o json)
     nines sweep "${line[@]}"

@@ -20,7 +20,6 @@ server() {
 # In 3,000 years of plain simulation, both have 75 min a year. With this seed, the first 32
 # histories have only a quarter of the usual downtime from planned work.
 @test "a third replica in front of seven single pods is not worse" {
-    mark_long
     local backends=(users search prices ship ads pay)
 
     for n in 2 3; do

@@ -30,7 +30,6 @@ nodes=(--set 'host.nodePools[0].allocatable.memory=14283282842')
 }
 
 @test "trace --worst finds the longest outage of a run with the same seed and years" {
-    mark_long
     nines run -f configs/designs/guide-complete.yaml --method crude --years 400 \
         --keep-years "$BATS_TEST_TMPDIR/years.csv"
     nines trace -f configs/designs/guide-complete.yaml --seed 1 --worst --years 400 -o json

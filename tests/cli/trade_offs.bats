@@ -7,7 +7,6 @@ load helpers
 load application_helpers
 
 @test "fixes that change an outage risk only by noise keep its figure" {
-    mark_long
     nines run configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml -o json
     is '.advice.summary.rows | .[0].drain_outage_risk > 0
         and .[1].drain_outage_risk == .[0].drain_outage_risk'
@@ -20,7 +19,6 @@ load application_helpers
 }
 
 @test "shares of spot nodes have names, and the cheaper one has its price" {
-    mark_long
     nines compare configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml --vary spot=0%,50% -v
     expect_code 0
     out_has "Recommendation: keep today's nodes"
@@ -30,7 +28,6 @@ load application_helpers
 }
 
 @test "the pods that the load needs are an assumption, and are not recommended" {
-    mark_long
     pods Deployment api 6 'containers: [{name: a, image: api}]' >"$BATS_TEST_TMPDIR/api.yaml"
     nines compare "$BATS_TEST_TMPDIR/api.yaml" --vary workloads.api.needs=2,5 --years 20
     expect_code 0
@@ -49,7 +46,6 @@ load application_helpers
 }
 
 @test "more replicas have a reason, and one row" {
-    mark_long
     pods Deployment api 6 'containers: [{name: a, image: api}]' >"$BATS_TEST_TMPDIR/api.yaml"
     nines compare "$BATS_TEST_TMPDIR/api.yaml" --replicas 6,9 --set workloads.api.needs=5
     expect_code 0

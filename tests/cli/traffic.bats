@@ -105,7 +105,6 @@ TABLE
 }
 
 @test "a step that saves only failed requests is shown, and ranks by them on request" {
-    mark_long
     { three; service; ingress alb; } >app.yaml
     step='[.. | objects | select(.rule? == "short-prestop" and has("state"))][0]'
     nines run app.yaml -j 1 -o json
@@ -197,7 +196,6 @@ TABLE
 }
 
 @test "plain simulation and importance sampling agree on each new behaviour" {
-    mark_long
     mark_statistics
     often=("${quiet[@]}" --set catalog.release.rate=4/y --set 'host.nodePools[0].count=1' --precision 10%)
     pods StatefulSet 'replicas: 1' "$probe; livenessProbe: {tcpSocket: {port: 80}}" >app.yaml

@@ -34,7 +34,6 @@ load small_designs
 }
 
 @test "a required step names the failure that was asked for, and leads each slide" {
-    mark_long
     file lb.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, nodes: 3, zones: [a, b, c],
         loadBalancer: {kind: machine}}'
     nines compare "$t/lb.yaml" --replicas 3,5 --survive node --precision 30% -v --charts "$t/c"
@@ -151,7 +150,6 @@ load small_designs
 }
 
 @test "no slide says that a lucky placement tolerates a zone outage" {
-    mark_long
     etcd 3 "$(rules kv)" | file kv.yaml
     host six a,b,c 2
     nines compare "$t/kv.yaml" -f "$t/six.yaml" --replicas 1,3 "${quick[@]}" --charts "$t/c"
@@ -163,7 +161,6 @@ load small_designs
 }
 
 @test "no slide says that pods which share a node today tolerate its loss" {
-    mark_long
     sed -E 's|(kubernetes.io/hostname: n([0-9])),|\1, topology.kubernetes.io/zone: z\2,|' \
         tests/data/audit/all-on-one-node.yaml | file today.yaml
     nines report "$t/today.yaml" --service web "${quick[@]}" --charts "$t/c" -O "$t/r.html"
@@ -251,7 +248,6 @@ E2
 }
 
 @test "a pass names the failed changes and failed requests that outweigh it" {
-    mark_long
     etcd 3 "$(rules kv zone)" | file kv.yaml
     nines run "$t/kv.yaml" --slo 99.9 --precision 20%
     expect_code 0
@@ -399,7 +395,6 @@ ingress() {
 }
 
 @test "an installer's one node is the current row of a comparison, and its catalogue is the given one" {
-    mark_long
     file hosts.yaml <<<"{all: {children: {kube_control_plane: {hosts: {m1: }},
         etcd: {hosts: {m1: }}, kube_node: {hosts: {w1: }}}}}"
     nines compare "$t/hosts.yaml" --replicas 1,3 --catalog homelab --precision 20% -j 1 -v

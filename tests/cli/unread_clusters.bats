@@ -52,7 +52,6 @@ names_it() {
 }
 
 @test "every command names an unread cluster, and none passes" {
-    mark_long
     cluster kops.k8s.io:Cluster
     design=(-f "$t/app.yaml" -f "$t/cluster.yaml")
     for command in 'compare --replicas 3,5' audit lint 'plan --slo 90 --vary replicas=3'; do

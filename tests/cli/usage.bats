@@ -48,7 +48,6 @@ load helpers
 }
 
 @test "proposed commands can be pasted: program as called" {
-    mark_long
     design=configs/designs/guide.yaml
     "$NINES" run -v -f $design --replicas 5 --years 2 >"$BATS_TEST_TMPDIR/out"
     out_has "Next: $NINES lint -f $design"
@@ -58,7 +57,6 @@ load helpers
 }
 
 @test "more zones are a step where the outage of the only zone costs most" {
-    mark_long
     mark_statistics
     for design in "configs/designs/embedded-etcd.yaml -f configs/hosts/one-zone.yaml" \
         configs/designs/kubeadm-3-nodes-1-zone.yaml; do
@@ -70,7 +68,6 @@ load helpers
 }
 
 @test "proposed commands name each value once, and all of them run" {
-    mark_long
     path=controlPlane.coredns.deployment.replicas
     nines run -v configs/designs/guide.yaml --set $path=3 --replicas 1 --set $path=1 --years 2
     grep -o "nines [a-z]* -f .*" <<<"$out" | sed 's/ *#.*//' >"$BATS_TEST_TMPDIR/commands"

@@ -20,7 +20,6 @@ YAML
 }
 
 @test "more replicas raise the chart's default quota, for that design alone" {
-    mark_long
     nines compare $guide --replicas 3,7 "${short[@]}" -o json
     expect_code 0
     [ "$(grep -c 'default quota is too small' <<<"$out")" = 1 ]
@@ -82,7 +81,6 @@ YAML
 }
 
 @test "plan says that it raised the quota, and its patch has the new limit" {
-    mark_long
     patch=$BATS_TEST_TMPDIR/plan.yaml
     nines plan -v $guide --set controlPlane.statefulSet.highAvailability.replicas=1 \
         --vary allReplicas=7 --slo 99.99 --sure 60% --precision 10% --patch "$patch"
@@ -94,7 +92,6 @@ YAML
 }
 
 @test "every word works in sweep, compare and plan, and gives the same design in each" {
-    mark_long
     design=configs/designs/guide-corrected.yaml
     declare -A other=([store]=etcd.embedded [allReplicas]=5 [apiReplicas]=2 [members]=5
         [volumeClass]=other [dataClass]=other [nodes]=2 [zones]=2 [lease]=30 [regions]=cold

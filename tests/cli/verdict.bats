@@ -46,7 +46,6 @@ setting() {
 }
 
 @test "law: leaving one object out never turns a miss into a pass" {
-    mark_long
     tests/cli/laws.py "$NINES" omit 4 6
     tests/cli/laws.py "$NINES" omit 24 24 # without the API server, etcd is what is left to judge
     tests/cli/laws.py "$NINES" omit 29 29 # only the cautious reading needs the weak DNS
@@ -87,7 +86,6 @@ setting() {
 }
 
 @test "a needed Service without pods has no second figure, and is no pass" {
-    mark_long
     { part web 3 '' 'env: [{name: DB_HOST, value: db}]'; part db 0; } >"$app"
     gate 4
     gate 0 --set "$(setting 1)"
@@ -141,7 +139,6 @@ setting() {
 }
 
 @test "roles of one program are a doubt, and so is an unused store if the entry has none" {
-    mark_long
     shared='envFrom: [{configMapRef: {name: flow}}]'
     { part web 3 flow "$shared"; part history 1 flow "$shared"; } >"$app"
     echo '--- {apiVersion: v1, kind: ConfigMap, metadata: {name: flow}, data: {MODE: cluster}}' >>"$app"
@@ -165,7 +162,6 @@ setting() {
 }
 
 @test "the second reading has the figure of its own setting" {
-    mark_long
     pods StatefulSet hub 3 'containers: [{name: a, image: hub}]' | sed 's/^spec: {replicas/spec: {podManagementPolicy: Parallel, replicas/' >"$app"
     nines run "$app" --seed 2 -j 1 -o json
     is '.other_reading.downtime_min_per_year.low > 120'
@@ -275,12 +271,10 @@ setting() {
 }
 
 @test "every command gives the same verdict and reason, for each kind of evidence" {
-    mark_long
     tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" table
 }
 
 @test "the report gives that verdict too, and the recommendation follows its reason" {
-    mark_long
     tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" table report
     tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" advice
 }
@@ -291,5 +285,5 @@ setting() {
 
 @test "law: repeating a value of the design changes no verdict" {
     tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" restated 6 1
-    [ -z "${LONG_TESTS:-}" ] || tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" restated 24 2
+    tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" restated 24 2
 }

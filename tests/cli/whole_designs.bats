@@ -40,7 +40,6 @@ follow() {
 }
 
 @test "five members get three zones, six nodes and a spread rule, in rows that come last" {
-    mark_long
     host aws a,b 2
     answers 3 '(.designs | length) == 2 and (.advice.summary |
         (.headline | startswith("Run 5 replicas on 6 nodes in 3 zones, spread the control plane over the zones, and make "))
@@ -63,7 +62,6 @@ follow() {
 }
 
 @test "the command for the rest begins at what was written, also if members were left out" {
-    mark_long
     host aws a,b 3
     file values.yaml <<<'controlPlane:
   backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}}'
@@ -84,14 +82,12 @@ follow() {
 }
 
 @test "a node is added in place of two members on one node" {
-    mark_long
     host on-prem a 4
     nines compare values.yaml -f host.yaml --replicas 3,5,7 --survive drain "${short[@]}" -o json
     jq -e '.advice | .design == "5 replicas on 5 nodes" and (.set | index("host.whatIf.nodes=5"))' out
 }
 
 @test "a site without a price says so, and one with a price is paid for" {
-    mark_long
     printf 'kind: ControlPlane\ncatalog: on-prem\nzones: [a, b]\n' >plane.yaml
     nines compare plane.yaml --replicas 3,5 --survive zone "${short[@]}"
     grep -Fx 'Recommendation: run 3 nodes in 3 zones.' out
@@ -105,7 +101,6 @@ follow() {
 }
 
 @test "--no-fixes proposes nothing, and no proposal changes a varied value" {
-    mark_long
     host aws a,b 2
     for question in 'plan --slo 90 --vary lease=15 --no-fixes' 'plan --slo 90 --vary zones=2' 'compare --vary zones=1,2'; do
         # shellcheck disable=SC2086 # several words
@@ -124,7 +119,6 @@ follow() {
 }
 
 @test "without a requirement, three rooms are a row with a verdict, in lint as in run" {
-    mark_long
     printf 'kind: ControlPlane\ncatalog: on-prem\n' >plane.yaml
     for command in run lint; do
         nines $command plane.yaml --slo 99.9 -j 1 -o json
@@ -133,7 +127,6 @@ follow() {
 }
 
 @test "the winner does not inherit the noise of a single replica" {
-    mark_long
     mark_statistics
     host aws a,b,c 3
     echo 'controlPlane: {backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}}}' >values.yaml
@@ -146,7 +139,6 @@ follow() {
 }
 
 @test "a fix's gain does not take the noise of the current design's total" {
-    mark_long
     mark_statistics
     nines lint "$root/configs/designs/guide.yaml" -j 1 -o json
     gain=$(jq -e '.findings[] | select(.rule == "no-selector") | .price.saved_min_per_year.estimate' out)
@@ -170,7 +162,6 @@ END
 }
 
 @test "a plan with an undecided SLO takes the smallest size that needs no migration" {
-    mark_long
     "$root/tests/oracle/advised_designs.py" "$NINES" 144 144 "${short[@]}"
 }
 

@@ -6,7 +6,6 @@
 load helpers
 
 @test "more zones at equal cost are never the worse choice, for random designs and hosts" {
-    mark_long
     mark_statistics
     tests/cli/more_zones.py "$NINES" 1 4
 }

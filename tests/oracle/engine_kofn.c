@@ -152,7 +152,6 @@ Test(engine_kofn, intervals_allow_for_long_outages_not_seen)
  * studies cover Binomial(1000, 0.95) times: outside 925..973 with probability 1e-3. */
 Test(engine_kofn, stopping_by_precision_keeps_the_coverage)
 {
-    test_mark_long();
     test_mark_statistics();
     const struct sim_dist repair[] = {sim_dist_exponential(24.0 * HOUR_S),
                                       sim_dist_lognormal_mean_cv(24.0 * HOUR_S, 1.5)};

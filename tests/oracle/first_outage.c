@@ -8,7 +8,6 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "tests/support/marks.h"
 #include "tests/support/problem.h"
 
 #define HALVES 2.3
@@ -79,7 +78,6 @@ static void check_rare(enum sim_method method, double years)
 
 Test(first_outage, rare)
 {
-    test_mark_long();
     check_rare(SIM_METHOD_BIASED, 0.0);
     check_rare(SIM_METHOD_CRUDE, 40000.0);
 }

@@ -136,7 +136,6 @@ static void compare_outage(const struct outage *o)
 /* A candidate that missed the last renewal waits a whole lease after the outage. */
 Test(lease_outages, outages_shorter_and_longer_than_the_lease)
 {
-    test_mark_long();
     test_mark_statistics();
     static const struct outage outages[] = {
         {{15, 10, 2}, 3, 8.5}, {{15, 10, 2}, 3, 9.5}, {{15, 10, 2}, 3, 12},

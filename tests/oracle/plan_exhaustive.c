@@ -7,14 +7,12 @@
 #include <unistd.h>
 
 #include "models/variants/overlay.h"
-#include "tests/support/marks.h"
 #include "tests/support/plan_cases.h"
 
 /* One replica keeps 99.99 % in a third of the years, three keep it in three quarters.
  * The seeds are fixed; with others, the search fails with a probability below 1e-4. */
 Test(plan, finds_what_exhaustive_search_finds)
 {
-    test_mark_long();
     struct plan_truth truth;
     struct plan_check check;
 

@@ -37,6 +37,5 @@ Test(published_figures, are_reproduced)
 
 Test(published_figures, of_single_machines_are_reproduced)
 {
-    test_mark_long();
     check_rows(true);
 }

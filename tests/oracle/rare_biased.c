@@ -91,7 +91,6 @@ Test(rare_biased, parts_that_wear_out_begin_at_any_age)
  * normal errors, a false alarm has a chance below 1e-9. */
 Test(rare_biased, the_longer_way_to_an_outage_is_found_too)
 {
-    test_mark_long();
     test_mark_statistics();
     struct test_problem problem;
     struct sim_study study = sim_study_default();

@@ -123,7 +123,6 @@ Test(sensitivity, elasticities_biased)
 
 Test(sensitivity, crude)
 {
-    test_mark_long();
     test_mark_statistics();
     check_problem("composite-vcluster-3nodes", SIM_METHOD_CRUDE, 0.1);
     check_problem("renewal-zoned-1-1-1", SIM_METHOD_CRUDE, 0.25);

@@ -118,7 +118,6 @@ Test(small_designs, three_replicas_crash_often)
 
 Test(small_designs, three_members_crash)
 {
-    test_mark_long();
     compare(&(struct small){.file = "tests/data/small/embedded.yaml",
                             .on = HA_FM_BIT(POD_CRASH),
                             .crude_years = 2000.0,

@@ -41,7 +41,6 @@ static struct sim_estimate down_by(enum ha_fm cause, const char *const *set,
 
 Test(vcluster_empty_nodes, the_one_node_with_the_pod_fails_in_every_run)
 {
-    test_mark_long();
     test_mark_statistics();
     static const char *const small[] = {NULL};
     static const char *const large[] = {"host.nodePools[0].count=11", NULL};

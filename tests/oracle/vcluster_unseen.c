@@ -8,7 +8,6 @@
 #include <criterion/criterion.h>
 
 #include "sim/study.h"
-#include "tests/support/marks.h"
 #include "tests/support/sample_designs.h"
 
 #define PODS "statefulSet.highAvailability.replicas=5"
@@ -55,7 +54,6 @@ Test(vcluster_unseen, plain_simulation_allows_for_long_outages)
  * 1 %, so about 1 in 300 others would fail. */
 Test(vcluster_unseen, a_run_goes_on_until_it_has_met_long_outages)
 {
-    test_mark_long();
     struct sim_study study = sim_study_default();
 
     study.seed = 5001;

@@ -15,7 +15,6 @@
 
 #include "sim/study.h"
 #include "tests/support/sample_designs.h"
-#include "tests/support/marks.h"
 
 #define KUBEADM   "configs/designs/kubeadm-3-nodes-1-zone.yaml"
 #define OUTAGE_S  36000.0
@@ -84,7 +83,6 @@ Test(zone_extent, a_machine_fails_with_the_mean_share)
 /* If the machines failed independently, these would be 0.35 and 0.29. */
 Test(zone_extent, a_majority_in_one_zone)
 {
-    test_mark_long();
     expect("nodes=3,catalog.zone.major.node_frac=0.4", ZONE_ONLY, takes(2, 3, 0.4));
     expect("nodes=7,catalog.zone.major.node_frac=0.4", ZONE_ONLY, takes(4, 7, 0.4));
 }
@@ -93,7 +91,6 @@ Test(zone_extent, a_majority_in_one_zone)
  * independently, this would be 0.125. */
 Test(zone_extent, a_majority_in_the_larger_of_two_zones)
 {
-    test_mark_long();
     expect("nodes=5,zones={a,b},catalog.zone.major.node_frac=0.5", ZONE_ONLY,
            takes(3, 3, 0.5));
 }

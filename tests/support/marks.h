@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Marks of tests that not every target runs. Call one as the first line of a test.
+ * The mark of tests that the sanitizers leave out. Call it as the first line of a test.
  * Where it applies, the test ends there and counts as skipped. tests/cli/helpers.bash
- * has the same marks.
+ * has the same mark.
  */
 #ifndef TESTS_MARKS_H
 #define TESTS_MARKS_H
-
-/* The test takes several CPU seconds. `make test-all` runs it before a release. */
-void test_mark_long(void);
 
 /* The test spends its time on repeating code that other tests run, too, to narrow an
  * interval. `make test-san` leaves it out. */

@@ -23,7 +23,7 @@ struct published_row {
     double low, high; /* published range, in this unit */
     enum sim_method method;
     double years; /* for a figure that the precision of the downtime does not bound */
-    bool is_slow; /* not in `make test`, but in `make test-all` */
+    bool is_slow; /* not in `make test`, but in `make test-slow` */
     bool is_long; /* only in the soak */
     /* Why the model is known to miss the range; NULL: it must not. */
     const char *miss;

@@ -7,7 +7,6 @@
 #include "models/design/cost.h"
 #include "sim/study.h"
 #include "tests/support/design_support.h"
-#include "tests/support/marks.h"
 
 #define EXTERNAL "configs/designs/external-etcd.yaml"
 #define EMBEDDED "configs/designs/embedded-etcd.yaml"
@@ -67,7 +66,6 @@ static double members_min(const char *members, const char *zones)
 /* One machine: zone outages 14 min a year, patches 8, stalls 8, crashes 4. */
 Test(design_outside, members_of_an_external_etcd_matter, .fini = done)
 {
-    test_mark_long();
     double one = members_min("host.externalEtcd.members=1", "host.zones={a,b,c}");
     double three = members_min("host.externalEtcd.members=3", "host.zones={a,b,c}");
     double crowded = members_min("host.externalEtcd.members=3", "host.zones={a}");

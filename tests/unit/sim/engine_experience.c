@@ -47,7 +47,6 @@ static struct sim_estimate run(struct sim_experience *experience, uint64_t seed,
 
 Test(engine_experience, answers_stay_right)
 {
-    test_mark_long();
     test_mark_statistics();
     double sum = 0.0;
     double sum2 = 0.0;

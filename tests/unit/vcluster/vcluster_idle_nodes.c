@@ -201,7 +201,6 @@ Test(idle_nodes, drains_hit_a_pod_as_often_as_with_all_nodes)
  * quorum twice a year more. A new seed would fail with probability 1e-4. */
 Test(idle_nodes, idle_nodes_are_drained_between_those_with_local_volumes)
 {
-    test_mark_long();
     test_mark_statistics();
     const struct idle_case local = {
         .file = "configs/designs/guide-corrected.yaml",

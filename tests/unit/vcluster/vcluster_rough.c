@@ -10,7 +10,6 @@
 #include <criterion/criterion.h>
 
 #include "sim/study.h"
-#include "tests/support/marks.h"
 #include "tests/support/sample_designs.h"
 
 #define SEEDS 20
@@ -29,7 +28,6 @@ static struct sim_estimate run(const struct sim_model *model,
 
 Test(vcluster_rough, intervals_contain_the_mean_of_full_studies)
 {
-    test_mark_long();
     const char *const set[] = {NULL};
     struct sim_estimate rough[SEEDS];
     struct test_design design;

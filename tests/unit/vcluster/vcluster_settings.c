@@ -47,7 +47,6 @@ static double hours_down(const char *file, const char *setting, uint32_t service
 /* 26 h with 512Mi, 1 h with 4Gi. One zone outage of 15 h in 50 years adds 0.3 h. */
 Test(vcluster_settings, a_low_memory_limit_stops_a_single_replica)
 {
-    test_mark_long();
     test_mark_statistics();
     const char *single = "configs/designs/single-replica.yaml";
 
