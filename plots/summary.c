@@ -21,7 +21,7 @@
 #define GAP_PX        16 /* between two columns */
 #define LEAST_BAR_PX  36
 #define MOST_BAR_PX   170
-#define MOST_NAME_PX  330
+#define MOST_NAME_PX  400
 #define WRAPPED_PX    170 /* A longer name may wrap before a column gives way. */
 #define HEADING_PX    100 /* A longer heading wraps. */
 #define MEMBERS_PX    54  /* the height of their picture */

@@ -8,7 +8,8 @@
 #include "models/advice/words/decision_summary.h"
 #include "plots/shown_designs.h"
 
-#define NAME_PX 340
+#define NAME_PX  340
+#define FEW_ROWS 4 /* More rows have one line each, so their names need more width. */
 
 static struct ha_name title_words(const struct plot_designs *d,
                                   const struct ha_window_words *periods)
@@ -93,13 +94,15 @@ bool plot_chart_years(const struct plot_designs *d, struct plot_chart *chart)
     }
     chart->has_finding = slo->is_asked && (d->advised->verdict == HA_SLO_MISSED ||
                                            d->before->verdict == HA_SLO_MISSED);
-    chart->most_name_px = NAME_PX;
+    chart->most_name_px = d->n > FEW_ROWS ? 1.6 * NAME_PX : NAME_PX;
     plot_title(chart, title_words(d, &periods).s,
                plot_words("Each bar is 100 %s. The error budget is %s %s.%s",
                           periods.plural, budget.s, periods.per,
                           d->n < d->n_all ? " Some designs are left out." : "")
                    .s);
     plot_designs_foot(d, chart);
+    chart->text_px = d->n > FEW_ROWS && chart->shape == PLOT_SLIDE ? chart->small_px
+                                                                   : chart->text_px;
     plot_key(chart, CHART_GOOD, plot_words("%s within %s", periods.plural, budget.s).s);
     plot_key(chart, CHART_BAD, plot_words("%s over budget", periods.plural).s);
     plot_rows_lay(chart, row, d->n, PLOT_AXIS_PX);

@@ -82,6 +82,7 @@ static json_t *row_tree(const struct ha_decision *d, const struct ha_table_row *
 {
     const struct ha_advice_row *row = r->row;
     const struct sim_result *result = row->finding.result;
+    const struct ha_recovery *recovery = &row->finding.target->recovery;
     json_t *tree = json_pack("{s:o, s:o, s:b, s:b}", "name", cli_json_text(row->name),
                              "title", cli_json_text(r->name), "current", r->is_current,
                              "recommended", r->is_recommended);
@@ -114,9 +115,15 @@ static json_t *row_tree(const struct ha_decision *d, const struct ha_table_row *
     cli_json_set(tree, "result_of", cli_json_text_or_null(ha_result_of(d, row)));
     cli_json_set(tree, "outcomes", cli_outcomes_json(&row->outcomes));
     cli_json_set(tree, "failover_phases", phases_tree(row->failover));
+    cli_json_set(tree, "rto_p95_s",
+                 number_if(recovery->how != NULL, recovery->rto_p95_s));
+    cli_json_set(tree, "rpo_most_s",
+                 number_if(recovery->how != NULL, recovery->rpo_most_s));
     cli_json_set(tree, "quorum", quorum_tree(ha_quorum_of(row)));
     cli_json_set(tree, "main_causes",
-                 r->is_recommended ? causes_tree(ha_main_causes_of(row)) : json_null());
+                 r->is_recommended || !d->recommends
+                     ? causes_tree(ha_main_causes_of(row))
+                     : json_null());
     return tree;
 }
 

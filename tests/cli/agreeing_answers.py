@@ -79,7 +79,8 @@ def check_report(advice):
     at = [row["recommended"] for row in rows].index(True)
     tag = "until then" if "; until then, " in advice["summary"]["headline"] else "recommended"
     marked = next(i for i, text in enumerate(slide) if text.endswith(tag))
-    assert slide[marked + 1] == rows[at]["title"], f"the slide recommends {slide[marked + 1]}"
+    above = " ".join(slide[:marked])  # The tag follows the lines of its name.
+    assert above.endswith(rows[at]["title"]), f"the slide recommends {slide[marked - 1]}"
     at = sorted(rows, key=lambda row: row["design"] != advice["start"]["design"]).index(rows[at])
     check_cost("the slide", [text for text in slide if text.startswith("$")][at], advice)
 

@@ -98,7 +98,9 @@ def values(tree, path=""):
         for item in tree:
             yield from values(item, path)
     elif isinstance(tree, str):
-        yield from (("n", float(n)) for n in re.findall(r"\d+", tree) if "title" in path)
+        if "title" in path:  # A name may have figures, as in "3 replicas, 15 s lease".
+            yield from (("n", float(n)) for n in re.findall(r"\d+", tree))
+            yield from (("s", time) for time in times(tree))
     elif tree is not None and not isinstance(tree, bool):
         if "min_per_year" in path or "_s/" in path:
             yield "s", abs(tree) * (60 if "min_per_year" in path else 1)

@@ -132,7 +132,7 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 }
 
 @test "a summary that is taller than a slide still gets a page in 16:9" {
-    nines compare configs/designs/single-replica.yaml --vary "lease=$(seq -s, 20 34)" \
+    nines compare configs/designs/single-replica.yaml --vary "lease=$(seq -s, 20 39)" \
         --years 2 --method crude --charts "$t"
     refute grep -qx 'height = 540' "$t/summary.gp"
     pdfinfo "$t/slides.pdf" | grep "Page size: *960 x 540"
