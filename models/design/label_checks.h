@@ -7,7 +7,8 @@
 #include "models/design/design.h"
 
 /* Refuses a spread constraint that no node can satisfy, because no node has its
- * topologyKey, and one that repeats another. The design must have its host and its workloads. */
+ * topologyKey, and one that repeats another. The design must have its host and its
+ * workloads. */
 int ha_labels_check(const struct ha_design *design, struct sim_err *err);
 
 /* Would this spread constraint repeat another one of the list, if it had this key? */
@@ -19,7 +20,8 @@ bool ha_spread_would_repeat(const struct ha_yaml *list, const struct ha_yaml *it
 const char *ha_labels_wrong_key(const struct ha_design *design,
                                 const struct ha_yaml *rule);
 
-/* Does a written label selector match the labels in the template of a workload? A malformed one counts as matching, because the scheduler refuses it later. */
+/* Does a written label selector match the labels in the template of a workload? A
+ * malformed one counts as matching, because the scheduler refuses it later. */
 bool ha_labels_match(struct sim_arena *arena, const struct ha_yaml *tree,
                      const struct ha_workload *w);
 

@@ -44,8 +44,8 @@ static void choose_nodes(struct ha_seating *s, const struct ha_host *from)
     }
 }
 
-/* A node that is only full now, or that waits for other pods, accepts the pod later. One
- * that lacks the label of a spread constraint never does. */
+/* A node that is only full now, or that waits for other pods, accepts the pod later.
+ * One that lacks the label of a spread constraint never does. */
 static bool is_accepted(const struct ha_seating *s,
                         const struct ha_sched_node_verdict *row)
 {

@@ -6,8 +6,8 @@
 
 #include "models/lint/lint_pods.h"
 
-/* Does the spread constraint at this position count other pods than exactly these? A selector whose labels
- * match nothing is left to no-selector and wrong-selector. */
+/* Does the spread constraint at this position count other pods than exactly these? A
+ * selector whose labels match nothing is left to no-selector and wrong-selector. */
 bool ha_lint_miscounts(const struct ha_lint_pods *pods, uint32_t at);
 
 /* Returns the most pods that the rules let share one zone or node; or 0 if that is no

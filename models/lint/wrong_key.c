@@ -2,9 +2,9 @@
 /* Kubernetes accepts any topologyKey. Pods on nodes without this label are never "in
  * the same place", so the rule keeps no pods apart.
  *
- * A spread constraint with ScheduleAnyway does harm as well. Any constraint replaces the
- * scheduler's default ones, and a node that lacks one of the keys gets no score from any
- * of them (k8s podtopologyspread/scoring.go, requireAllTopologies). */
+ * A spread constraint with ScheduleAnyway does harm as well. Any constraint replaces
+ * the scheduler's default ones, and a node that lacks one of the keys gets no score
+ * from any of them (k8s podtopologyspread/scoring.go, requireAllTopologies). */
 #include <string.h>
 
 #include "models/design/label_checks.h"

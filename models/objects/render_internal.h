@@ -15,8 +15,8 @@ struct ha_renderer {
 /* Appends an object to the list. */
 void ha_render_emit(struct ha_renderer *r, const struct ha_yaml *object);
 
-/* Makes an object with apiVersion, kind and metadata.name, in the namespace of the workload
- * `beside`. Without one, the object is cluster-wide. */
+/* Makes an object with apiVersion, kind and metadata.name, in the namespace of the
+ * workload `beside`. Without one, the object is cluster-wide. */
 struct ha_yaml *ha_render_new(struct ha_renderer *r, const char *api, const char *kind,
                               const char *name, const struct ha_workload *beside,
                               struct ha_yaml **metadata);

@@ -48,8 +48,8 @@ enum ha_cell_form { HA_FORM_NONE, HA_FORM_SHORT, HA_FORM_LONG, HA_N_FORMS };
 struct ha_table_cell {
     const char *text[HA_N_FORMS]; /* The text for HA_FORM_NONE is NULL. */
     enum ha_tone tone;
-    /* A slide may split the cell into two lines, such as "down 8 h" and "21% risk". Both
-     * are NULL if it has no second part. */
+    /* A slide may split the cell into two lines, such as "down 8 h" and "21% risk".
+     * Both are NULL if it has no second part. */
     const char *first, *note;
 };
 

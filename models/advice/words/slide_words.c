@@ -14,8 +14,8 @@
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
-/* Returns what the table shows the fixes to bring, such as " to tolerate a zone outage";
- * or "". */
+/* Returns what the table shows the fixes to bring, such as " to tolerate a zone
+ * outage"; or "". */
 static const char *purpose_words(struct sim_arena *arena, const struct ha_summary *s)
 {
     const struct ha_table_row *now = s->current;
