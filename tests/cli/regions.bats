@@ -55,7 +55,14 @@ agrees() {
 
 @test "two active regions are down only together, and draw different failures" {
     regions 'regions: [{name: east}, {name: west}]' 'failover: {detect: 0s}'
-    agrees 0.43726
+    nines exact "$site" -f "$dr" -o json
+    near "$down" 0.43726
+    # One interval in twenty may miss. Chance makes more than three miss in 2% of all trials.
+    for seed in {1..20}; do
+        "$NINES" run "$site" -f "$dr" --method biased --seed "$seed" -j 1 -o json
+    done >"$BATS_TEST_TMPDIR/runs"
+    jq -es "map($down) | all(.high - .low < 0.5 * 0.43726) and
+        (map(select(.low <= 0.43726 and .high >= 0.43726)) | length >= 17)" "$BATS_TEST_TMPDIR/runs"
 }
 
 @test "a dead region fails its share of requests until it is detected" {
