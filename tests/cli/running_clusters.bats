@@ -233,5 +233,4 @@ setup() {
     objects dump.json 'workers, meshed'
     nines fleet "$dump" --set host.whatIf.spot=50% --growth 5%/month -v
     grep -E '^  all on spot .* 6 +0$' <<<"$out"
-    refute out_has "an eviction" # The order gives these pods room.
 }

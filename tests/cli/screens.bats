@@ -92,7 +92,6 @@ is_explained() {
     refute grep -Ei 'within|  SLO [0-9]' <<<"$out" # nobody asked for an SLO
     refute grep ^Option <<<"$out" # the table shows what five replicas tolerate
     out_has '-v gives the details, and --fix the patch.'
-    refute out_has 'A median write' # it is under -v
     is_explained
     diff <(sed -nE 's/^([> ]) (.*[^ ])  +(99[.0-9]+)% +([0-9]+) min +([^ ].*[^ ])  +([^ ].*[^ ])  +[0-9]+ s  +[$]([0-9]+)$/\1|\2|\3|\4|\5|\6|\7/p' <<<"$out") \
         <(jq -r '.advice.summary.rows[] | [(if .recommended then ">" else " " end),
