@@ -145,6 +145,7 @@ static void add_step(struct cli_document *doc, const struct cli_details *details
 void cli_details_findings(struct cli_document *doc, const struct cli_details *details)
 {
     const struct ha_decision *d = details->decision;
+    bool names_lease = false;
 
     if (d->shown != d->row && d->path.first != NULL) {
         cli_add_sentence(doc, TEXT("Unlike the table, this section assumes that %s %s.",
@@ -155,10 +156,12 @@ void cli_details_findings(struct cli_document *doc, const struct cli_details *de
         if (step->design == NULL &&
             (step->finding != NULL || step->state <= HA_STEP_REFUSED)) {
             add_step(doc, details, step);
+            names_lease |= step->finding != NULL &&
+                           step->finding->rule == &ha_lint_rules[HA_LINT_slow_takeover];
         }
     }
     /* If a fix shortens the lease, its finding has named that price. */
-    if (d->summary->timeout_price != NULL && !d->keeps) {
+    if (d->summary->timeout_price != NULL && !d->keeps && !names_lease) {
         cli_add_sentence(doc, d->summary->timeout_price);
         doc->last->is_attached = false;
     }

@@ -153,7 +153,7 @@ static void add_catch(struct cli_document *doc, const struct cli_plan_answer *a)
 
     if (best->is_commercial && plan->n_found > 0) {
         if (plan->best != plan->advised) { /* else the decision has said it */
-            cli_below(doc, "%s Costs exclude licences.", ha_store_licence(store));
+            cli_below(doc, "%s", ha_store_licence(store));
         }
         if (plan->open_source < plan->n) {
             const struct ha_plan_design *open = &plan->design[plan->open_source];
@@ -224,14 +224,6 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
     if (design->has_reading && design->main->replicas == 1) {
         cli_below(doc, "With one replica each restart is an outage, and nines lint "
                        "calls it an error. To keep more: --vary replicas=2,3,5");
-    }
-    const uint32_t n_fixes = best->fixes.n;
-
-    if (n_fixes > 0) {
-        cli_below(doc, "Free fixes of nines lint in it:");
-    }
-    for (uint32_t i = 0; i < n_fixes; i++) {
-        cli_add(doc, "%s %s", i > 0 ? "," : "", best->fixes.rule[i]);
     }
     if (a->overlay->yaml[0] == '\0') {
         return;

@@ -372,6 +372,7 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d
     }
     struct ha_lint left = {.n = 0};
     struct ha_advice_patch safe = ha_advice_unasked(d, &left);
+    struct ha_words said = {.n = 0};
 
     if (safe.has_changes) {
         safe.files.service =
@@ -382,6 +383,11 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d
         cli_add_git_apply(doc, safe.lint, safe.files.n_files, safe.files.file);
     }
     for (struct ha_lint_finding *f = left.finding; f < left.finding + left.n; f++) {
+        /* One word may name the fixes of several workloads. */
+        if (f->rule != &ha_setting_rule && ha_words_have(said, f->withheld.step)) {
+            continue;
+        }
+        ha_words_add(&said, &doc->arena, f->withheld.step);
         cli_below(doc,
                   "Withheld, because %s. To accept that, use nines lint --fix with",
                   f->withheld.why);

@@ -168,10 +168,11 @@ static void note_host(struct ha_target *target)
         const bool has_daemons =
             ha_yaml_at(host->node->object, "status." HA_HELD_BY_DAEMONS) != NULL;
 
-        NOTE(
-            ha_assumed(HA_MAJOR, has_daemons ? "otherwise empty nodes" : "empty nodes"),
-            "the host's nodes are taken as empty: add --set host.usage=60%% if other "
-            "pods use them");
+        NOTE(ha_assumed(HA_MAJOR, "%u %sempty node%s in %u zone%s", host->n_nodes,
+                        has_daemons ? "otherwise " : "", host->n_nodes == 1 ? "" : "s",
+                        host->n_zones, host->n_zones == 1 ? "" : "s"),
+             "the host's nodes are taken as empty: add --set host.usage=60%% if other "
+             "pods use them");
     }
 }
 
@@ -184,9 +185,10 @@ static void note_rates(struct ha_target *target)
     for (size_t i = 0; i < sizeof(spelled) / sizeof(*spelled); i++) {
         name = strcasecmp(name, spelled[i]) == 0 ? spelled[i] : name;
     }
-    ha_notes_put(
-        &target->notes, &target->arena,
-        (struct ha_note){.tag = ha_assumed(HA_MAJOR, "%s failure rates", name)});
+    struct ha_note note = {.tag = ha_assumed(HA_MAJOR, "%s failure rates", name)};
+
+    note.tag.has_name = false; /* A line may begin with "On-prem". */
+    ha_notes_put(&target->notes, &target->arena, note);
 }
 
 static void note_memory_limits(struct ha_target *target)

@@ -81,7 +81,8 @@ const char *ha_store_licence(const struct ha_store *store)
                "enough.";
     }
     return store == &ha_stores[HA_STORE_DATABASE_EXTERNAL]
-               ? "An external database needs a paid vCluster Platform licence."
+               ? "An external database needs a paid vCluster Platform licence, which "
+                 "the costs exclude."
                : NULL;
 }
 

@@ -188,10 +188,41 @@ END
     [[ $(head_text) == *'Docker driver'* && $(notes) != *Docker* ]]
 }
 
-@test "a step that loses data has a warning, also with -q and on a full screen" {
+@test "a step that loses data says so once, also with -q and on a full screen" {
     nines compare configs/designs/single-replica.yaml --replicas 1,3 --survive node --years 2 --method crude -q
     note Migration | grep 'may lose its data'
-    note Warning | grep 'One step loses data'
+    [[ $(note Warning) != *data* ]]
+    note Why | grep -F 'With 3 members, the quorum can lose 1.' # SQLite has no quorum
+}
+
+@test "a risky step without a migration is named, with its risk" {
+    echo 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}},
+      statefulSet: {highAvailability: {replicas: 3}, persistence: {volumeClaim: {enabled: false}}}}' | file lost.yaml
+    nines compare "$BATS_TEST_TMPDIR/lost.yaml" --vary lease=15,60 --years 2 --method crude
+    note Warning | grep 'It is risky to .* or to give the control plane a PodDisruptionBudget, because it replaces'
+    [ "$(note Warning | grep -o 'because it replaces' | wc -l)" = 1 ]
+}
+
+@test "only a recommended site has a warning of its price, and the assumptions name the host" {
+    nines compare configs/designs/kubeadm-3-nodes-1-zone.yaml --vary zones=1,3 --years 2 --method crude --survive node
+    [[ $out == *'+ sites'* && $(notes) != *'is not included'* ]]
+    note Assumptions | grep 'On-prem failure rates'
+    nines compare configs/designs/kubeadm-3-nodes-1-zone.yaml --vary zones=1,3 --years 2 --method crude --survive zone
+    note Warning | grep 'The price of further sites is not included'
+    nines run configs/designs/guide-corrected.yaml -f configs/hosts/one-zone.yaml --years 2 --method crude
+    note Assumptions | grep '6 empty nodes in 1 zone; AWS failure rates'
+}
+
+@test "a spread tolerates no region outage, the head explains exit code 4, and -v repeats no line" {
+    echo 'controlPlane: {statefulSet: {highAvailability: {replicas: 3}},
+      backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}}}' | file ha.yaml
+    nines compare "$BATS_TEST_TMPDIR/ha.yaml" --regions one,cold --survive region --precision 20% -v
+    expect_code 4
+    [[ $(head_text) == *'and undecided without them'* ]]
+    grep 'Spread etcd over the zones .*, to tolerate a zone outage' <<<"$out"
+    [ "$(grep -c '^Withheld' <<<"$out")" = 1 ]
+    [ "$(tr -s ' \n' ' ' <<<"$out" | grep -o 'costs a leader its role' | wc -l)" = 1 ]
+    grep 'For one region + fixes, see one region (current), whose downtime' <<<"$out"
 }
 
 @test "data that the recommended row can lose are named beside a worse finding" {

@@ -61,8 +61,7 @@ static struct ha_hinted caveat(const struct ha_decision *d)
     }
     if (row->licensed != NULL &&
         (d->n_compared > 1 || d->row[d->start].licensed == NULL)) {
-        return ha_unhinted(TEXT("%s Costs exclude licences.",
-                                ha_store_licence(design->vcluster.store)));
+        return ha_unhinted(ha_store_licence(design->vcluster.store));
     }
     if (!start->host.is_dedicated && !start->host.has_usage &&
         start->host.unloaded == NULL && start->host.n_tenants < 2 &&
@@ -82,18 +81,16 @@ static struct ha_hinted caveat(const struct ha_decision *d)
     return ha_unhinted(NULL);
 }
 
+/* Of the other rows, the cost column says the same. */
 static struct ha_hinted unpriced_site(const struct ha_decision *d)
 {
-    for (const struct ha_advice_row *row = d->row; row < d->row + d->n; row++) {
-        const struct ha_more_cost more = ha_more_cost(d, &d->row[d->start], row);
+    const struct ha_more_cost more = ha_more_cost(d, &d->row[d->start], chosen_of(d));
 
-        if (more.adds_site && !row->is_unasked) {
-            return ha_with_hint(d->arena,
-                                TEXT("The price of %s is not included", more.sites),
-                                ": give it under \"sites\"");
-        }
+    if (!more.adds_site) {
+        return ha_unhinted(NULL);
     }
-    return ha_unhinted(NULL);
+    return ha_with_hint(d->arena, TEXT("The price of %s is not included", more.sites),
+                        ": give it under \"sites\"");
 }
 
 static struct ha_hinted unread(const struct ha_decision *d)

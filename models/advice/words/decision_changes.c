@@ -205,7 +205,10 @@ static struct ha_hinted gain_words(const struct ha_decision *d,
 
         return (struct ha_hinted){TEXT(": %s", pause), ha_capital(d->arena, pause)};
     }
-    const enum ha_survives tolerates = s->recommended->row->tolerates;
+    /* It is the design that tolerates a region outage, and never a fix to its pods. */
+    const enum ha_survives most = s->recommended->row->tolerates;
+    const enum ha_survives tolerates =
+        most < HA_SURVIVES_ZONE ? most : HA_SURVIVES_ZONE;
     const bool tolerates_more = c->is_in_headline && tolerates > c->before;
 
     if (purpose_of[rule] != NULL && !tolerates_more) {

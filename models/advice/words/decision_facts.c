@@ -6,11 +6,15 @@
 #include "models/advice/words/decision_facts.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "models/advice/steps/step_migration.h"
 #include "models/advice/words/decision_words.h"
 #include "models/fleet/fleet_load.h"
 #include "models/inputs/input_range.h"
+#include "models/lint/finding_words.h"
+#include "models/lint/fix_risks.h"
+#include "models/lint/migration.h"
 
 #define WHOLE_HOURS_S (3 * 3600) /* From here on, the end of a range has no minutes. */
 
@@ -62,35 +66,61 @@ static void add_migrations(struct list *f, const struct ha_decision *d)
 
 /* ---- warnings ---- */
 
-static bool has_label(const struct ha_facts *facts, enum ha_screen_label label)
+/* Does the migration of this fix already say what --fix is afraid of? */
+static bool is_migration(struct list *f, const struct ha_advice_patch *patch,
+                         const struct ha_lint_finding *fix)
 {
-    for (uint32_t i = 0; i < facts->n; i++) {
-        if (facts->fact[i].label == label) {
-            return true;
-        }
+    if (fix->withheld.kind == HA_WITHHELD_RISK) {
+        return ha_migration_can_harm(f->arena, patch->lint->design, fix);
     }
-    return false;
+    return fix->withheld.why != patch->trade &&
+           ha_new_store_of(patch->lint->design, fix) != NULL;
 }
 
-/* The risks of applying the steps, which the patch explains beside each change. A
- * migration says what to do about a risk. A screen warns of lost data even then, while
- * a slide has the migration alone. */
-static void add_risks(struct list *f, const struct ha_advice_patch *patch)
+/* Names the withheld fixes that have this risk, and whose migration does not tell of
+ * it. Returns NULL if there is none. */
+static const char *risky_words(struct list *f, const struct ha_advice_patch *patch,
+                               const struct ha_lint *left, const char *why)
 {
-    const bool migrates = has_label(&f->facts, HA_LABEL_MIGRATION);
-    const char *risk = NULL;
+    struct ha_words names = {.n = 0};
+    const char *text = NULL;
 
-    if (patch->lint != NULL && patch->lint->loses_data) {
-        risk = "One step loses data";
-    } else if (patch->lint != NULL && patch->lint->has_risk && !migrates) {
-        risk = "One step is risky";
-    } else if (patch->trade != NULL) {
-        risk = "One change may add downtime";
+    for (uint32_t i = 0; i < left->n; i++) {
+        const struct ha_lint_finding *fix = &left->finding[i];
+        const char *cure = fix->cure != NULL ? fix->cure : fix->rule->cure;
+        const char *name = cure != NULL && fix->title != NULL
+                               ? ha_step_name(f->arena, cure, fix->title)
+                               : "switch to the recommended design";
+
+        if (strcmp(fix->withheld.why, why) == 0 && !is_migration(f, patch, fix) &&
+            !ha_words_have(names, name)) {
+            ha_words_add(&names, f->arena, name);
+            text = text != NULL ? TEXT("%s, or to %s", text, name) : name;
+        }
     }
-    if (risk != NULL) {
-        add(f, HA_LABEL_WARNING,
-            (struct ha_hinted){TEXT("%s; --fix shows how to apply it.", risk),
-                               migrates ? NULL : TEXT("%s.", risk)});
+    return text;
+}
+
+/* Warns once of each harm that the steps can do. A hard spread puts no data at risk, so
+ * only the details and the patch tell of it. */
+static void add_risks(struct list *f, const struct ha_decision *d)
+{
+    const struct ha_lint *lint = d->patch.lint;
+    struct ha_lint left = {.n = 0};
+
+    if (lint != NULL &&
+        (lint->loses_data || lint->has_risk || d->patch.trade != NULL)) {
+        (void)ha_advice_unasked(d, &left);
+    }
+    for (uint32_t i = 0; i < left.n; i++) {
+        const char *why = left.finding[i].withheld.why;
+        const char *steps = risky_words(f, &d->patch, &left, why);
+
+        if (steps != NULL && why != ha_spread_risk) {
+            add(f, HA_LABEL_WARNING,
+                ha_with_hint(f->arena, TEXT("It is risky to %s", steps),
+                             TEXT(", because %s", why)));
+        }
     }
 }
 
@@ -122,7 +152,7 @@ static void add_warnings(struct list *f, const struct ha_decision *d)
 
     add(f, HA_LABEL_WARNING, ha_unhinted(d->premises.left_out));
     if (f->wishes.occasion != HA_FOR_GATE && d->recommends) {
-        add_risks(f, &d->patch);
+        add_risks(f, d);
         add(f, HA_LABEL_WARNING, s->caveat);
         add(f, HA_LABEL_WARNING, ha_unhinted(s->drawback));
         add(f, HA_LABEL_WARNING, s->remaining);

@@ -115,7 +115,10 @@ struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decisio
     const struct ha_tolerance needed = d->wishes.path.survive;
     const char *failure = step->is_key ? "more failures" : NULL;
 
-    if (meets_requirement(d, step)) {
+    if (step->survives == HA_SURVIVES_REGION && step->finding != NULL &&
+        step->finding->rule->loss == HA_LOSS_OF_ZONE) {
+        failure = ha_failure_words(HA_SURVIVES_ZONE); /* The design does the rest. */
+    } else if (meets_requirement(d, step)) {
         failure = ha_tolerance_words(needed);
     } else if (step->survives > before) {
         const bool reaches = before < needed.loss && needed.loss < step->survives;

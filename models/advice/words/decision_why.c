@@ -64,7 +64,8 @@ static const struct ha_advice_row *next_size(const struct ha_summary *s, uint32_
 }
 
 /* "With 3, 5 and 7 members, the quorum can lose 1, 2 and 3." What a partitioned store
- * can lose depends on its copies, and not on its size, so it gets no such sentence. */
+ * can lose depends on its copies, and not on its size, so it gets no such sentence. A
+ * single replica is left out: it has no spare, and may be a store without a quorum. */
 static const char *spares_words(const struct ha_decision *d, const struct ha_summary *s)
 {
     const struct ha_program *p = NULL;
@@ -72,14 +73,14 @@ static const char *spares_words(const struct ha_decision *d, const struct ha_sum
     const char *spares = "";
     bool is_quorum = true;
 
-    for (const struct ha_advice_row *row = next_size(s, 0); row != NULL;) {
+    for (const struct ha_advice_row *row = next_size(s, 1); row != NULL;) {
         const uint32_t n = size_of(row);
         const struct ha_advice_row *next = next_size(s, n);
         const char *mark = next != NULL ? ", " : " and ";
 
         mark = p != NULL ? mark : "";
         p = counted(row);
-        is_quorum &= n == 1 || ha_program_is_quorum(p);
+        is_quorum &= ha_program_is_quorum(p);
         sizes = TEXT("%s%s%u", sizes, mark, n);
         spares = TEXT("%s%s%.0f", spares, mark, fdim(n, ha_program_needs(p)));
         row = next;

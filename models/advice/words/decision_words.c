@@ -46,6 +46,9 @@ const char *ha_outcome_words(enum ha_verdict recommended, enum ha_verdict best)
     if (recommended == best) {
         return ha_met_words(best);
     }
+    if (recommended == HA_SLO_MET && best == HA_SLO_OPEN) {
+        return "met only with the recommended changes, and undecided without them";
+    }
     return instead[recommended];
 }
 
