@@ -102,7 +102,8 @@ double ha_sites_usd_month(const struct ha_design *design)
     return usd_month;
 }
 
-uint32_t ha_sites_count_independent(const struct ha_design *design)
+/* Returns how many of the sites in which the host has nodes are independent. */
+static uint32_t count_independent(const struct ha_design *design)
 {
     struct ha_reader checked = {NULL, NULL, 0};
     uint32_t n = 0;
@@ -176,7 +177,7 @@ int ha_sites_apply(struct ha_design *design, struct sim_err *err)
             return code;
         }
     }
-    const uint32_t n_independent = ha_sites_count_independent(design);
+    const uint32_t n_independent = count_independent(design);
 
     ha_zone_regions_find(design);
     if (n_independent > 0) {

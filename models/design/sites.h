@@ -16,9 +16,6 @@ uint32_t ha_sites_count_spreading(const struct ha_design *design, uint32_t n_zon
 /* Returns what the sites in which the host has nodes cost, in US dollars a month. */
 double ha_sites_usd_month(const struct ha_design *design);
 
-/* Returns how many of the sites in which the host has nodes are independent. */
-uint32_t ha_sites_count_independent(const struct ha_design *design);
-
 /* Returns the name of zone z (from 0) of a control plane's own machines. A zone that it
  * does not have yet is one of its unused `sites`, or else has a name such as
  * "zone-3". */

@@ -130,9 +130,11 @@ struct ha_outcome_name ha_outcome_name(enum ha_outcome_kind kind,
     return name;
 }
 
-struct ha_text ha_partial_failure_text(const struct ha_outcomes *outcomes,
-                                       enum ha_outcome_kind kind,
-                                       const struct ha_design *design)
+/* Returns a clause such as "up to 33% of API requests fail for 48 s". `kind` is a pause
+ * that has a partial failure. */
+static struct ha_text partial_failure_text(const struct ha_outcomes *outcomes,
+                                           enum ha_outcome_kind kind,
+                                           const struct ha_design *design)
 {
     const struct ha_partial_failure *partial = &outcomes->of[kind].partial;
     const char *requests = design->has_control_plane ? "API requests" : "requests";
@@ -158,7 +160,7 @@ const char *ha_partial_failures_words(struct sim_arena *arena,
 
     for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
         if (ha_has_partial_failure(&outcomes->of[k])) {
-            const struct ha_text own = ha_partial_failure_text(outcomes, k, design);
+            const struct ha_text own = partial_failure_text(outcomes, k, design);
 
             text = text == NULL ? sim_arena_strdup(arena, own.s)
                                 : sim_arena_printf(arena, "%s, and %s", text, own.s);

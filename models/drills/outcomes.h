@@ -117,12 +117,6 @@ struct ha_outcome_name ha_outcome_name(enum ha_outcome_kind kind,
                                        const struct ha_design *design,
                                        const char *service);
 
-/* Returns a clause such as "up to 33% of API requests fail for 48 s". `kind` is a pause
- * that has a partial failure. */
-struct ha_text ha_partial_failure_text(const struct ha_outcomes *outcomes,
-                                       enum ha_outcome_kind kind,
-                                       const struct ha_design *design);
-
 /* Joins these clauses for all services. Returns NULL if there is none. */
 const char *ha_partial_failures_words(struct sim_arena *arena,
                                       const struct ha_outcomes *outcomes,

@@ -138,3 +138,11 @@ EOF
     jq -e '[.designs[].change | select(test("replicas: [157]"))] == [] and .n_designs > .n_simulated and
         .advice.design == "3 replicas" and .limits[0].is_binding' "$BATS_TEST_TMPDIR/out"
 }
+
+@test "higher failure rates are no reason to keep a single replica" {
+    echo 'controlPlane: {backingStore: {etcd: {deploy: {enabled: true}}}}' | file one.yaml
+    nines plan "$BATS_TEST_TMPDIR/one.yaml" --slo 99.95
+    expect_code 0
+    out_has 'use 2 replicas, 3 members'
+    refute out_has 'low confidence'
+}

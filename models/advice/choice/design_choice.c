@@ -292,7 +292,13 @@ uint32_t ha_winner_at(const struct ha_estimates *e, const struct ha_contest *con
     const double least_frac =
         more_usd >= HA_LEAST_USD && !is_needed ? HA_WORTH_FRAC : HA_SMALL_FRAC;
 
-    if (are_twins(e, offer, other, chosen) ||
+    /* A plan spares a migration that meets no SLO. But failure rates so high that every
+     * design misses it are no reason to prefer the one with more downtime. */
+    const bool is_spared = e->design[chosen].migration != NULL &&
+                           offer[other].verdict == HA_SLO_MISSED &&
+                           offer[other].downtime_s > offer[chosen].downtime_s;
+
+    if (is_spared || are_twins(e, offer, other, chosen) ||
         (more_usd > -HA_LEAST_USD &&
          !is_surely_less(e, &c, other, chosen, least_frac))) {
         return chosen;

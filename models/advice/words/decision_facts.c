@@ -118,8 +118,7 @@ static void add_risks(struct list *f, const struct ha_decision *d)
 
         if (steps != NULL && why != ha_spread_risk) {
             add(f, HA_LABEL_WARNING,
-                ha_with_hint(f->arena, TEXT("It is risky to %s", steps),
-                             TEXT(", because %s", why)));
+                ha_unhinted(TEXT("It is risky to %s, because %s.", steps, why)));
         }
     }
 }
