@@ -331,6 +331,15 @@ EOF
     workers AzureMachineTemplate '{template: {spec: {osDisk: {diskSizeGB: 128}, failureDomain: "2"}}}'
     imported "$disk == \"128Gi\"" "$capi" --host
     tr -d '#\n' <<<"$out" | grep -q "not simulated: *failureDomain"
+    workers AWSMachineTemplate '{template: {spec: {instanceType: r6i.xlarge, subnet: {id: s}}}}'
+    imported "$disk == null" "$capi" --host
+    tr -d '#\n' <<<"$out" | grep -q "not simulated: *AWSMachineTemplate.subnet"
+}
+
+@test "Cluster API: an AWSMachinePool keeps the limits of its group" {
+    workers AWSMachinePool '{minSize: 2, maxSize: 7, awsLaunchTemplate: {instanceType: r6i.xlarge}}'
+    imported '.nodePools[0].labels | .["nines/min-size"] == "2" and .["nines/max-size"] == "7"' \
+        "$BATS_TEST_TMPDIR/capi.yaml" --host
 }
 
 # azure DOMAINS: writes azure.yaml, a control plane of three with these spec.failureDomains.

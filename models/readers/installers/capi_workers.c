@@ -169,7 +169,7 @@ static const struct ha_yaml *zones_of(struct ha_draft *d, const struct ha_yaml *
         ha_draft_add_name(d, zones, domain);
     }
     if (zones->n == 0) {
-        ha_draft_assume_as(d, ha_assumed(HA_DECISIVE, "workers share one zone"),
+        ha_draft_assume_as(d, ha_assumed(HA_DECISIVE, "nodes without a zone share one"),
                            "workers without a failure domain share one zone");
         ha_draft_add_name(d, zones, "default");
     }
@@ -195,7 +195,12 @@ int64_t ha_capi_add_workers(struct ha_draft *d, const struct ha_yaml *object)
     set_machine(d, pool, infra);
     add_machine_labels(d, pool, ha_yaml_at(object, "spec.template.metadata.labels"));
     register_nodes(d, pool, ha_capi_follow(d, ha_yaml_at(spec, "bootstrap.configRef")));
-    ha_draft_set_minimum(d, pool, least < count ? least : count);
+    /* An AWSMachinePool limits its Auto Scaling group, with or without an autoscaler. */
+    const int64_t group_least = ha_count_in(ha_yaml_text_at(infra, "spec.minSize"));
+    const int64_t kept = group_least > least ? group_least : least;
+
+    ha_draft_set_minimum(d, pool, kept < count ? kept : count);
+    ha_draft_set_maximum(d, pool, ha_count_in(ha_yaml_text_at(infra, "spec.maxSize")));
     ha_draft_add_pool(d, pool, zones_of(d, object, infra), count, most);
     ha_draft_search(d, object, "MachineDeployment", ha_yaml_get(object, "spec"),
                     "spec");

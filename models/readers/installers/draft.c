@@ -289,6 +289,14 @@ void ha_draft_set_minimum(struct ha_draft *d, struct ha_yaml *pool, int64_t leas
     }
 }
 
+void ha_draft_set_maximum(struct ha_draft *d, struct ha_yaml *pool, int64_t most)
+{
+    if (most > 0) {
+        ha_draft_add_label(d, pool, HA_MAX_SIZE_LABEL,
+                           sim_arena_printf(d->in.arena, "%lld", (long long)most));
+    }
+}
+
 void ha_draft_add_pool(struct ha_draft *d, const struct ha_yaml *pool,
                        const struct ha_yaml *zones, int64_t count, int64_t most)
 {

@@ -83,6 +83,9 @@ void ha_draft_add_labels(struct ha_draft *d, struct ha_yaml *item,
 /* Labels a pool with the fewest nodes that it may have, unless that is at most one. */
 void ha_draft_set_minimum(struct ha_draft *d, struct ha_yaml *pool, int64_t least);
 
+/* Labels a pool with the most nodes that it may have, if that is a positive number. */
+void ha_draft_set_maximum(struct ha_draft *d, struct ha_yaml *pool, int64_t most);
+
 /* A copy of a list of zones, ordered by the nodes that nodePools has in them. */
 struct ha_yaml *ha_draft_emptiest_first(struct ha_draft *d,
                                         const struct ha_yaml *zones);

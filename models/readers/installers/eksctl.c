@@ -377,10 +377,7 @@ static void set_maximum(struct eks *e, struct ha_yaml *pool,
     const int64_t n =
         is_spot ? count_spot(e, group, all) : all - count_spot(e, group, all);
 
-    if (n > 0) {
-        ha_draft_add_label(&e->d, pool, HA_MAX_SIZE_LABEL,
-                           sim_arena_printf(e->d.in.arena, "%lld", (long long)n));
-    }
+    ha_draft_set_maximum(&e->d, pool, n);
 }
 
 static void add_group(struct eks *e, const struct ha_yaml *group, bool is_managed)
