@@ -61,24 +61,6 @@ static void list_overload(const struct plot_fleet *f, struct bars *bars,
 
 /* ---- failures ---- */
 
-/* Returns the first failure that the cluster cannot take. If it takes all of them, that
- * is the largest one that it was judged by. */
-static const struct ha_fleet_loss *find_deciding(const struct ha_reserves *r)
-{
-    const struct ha_standing *s = &r->standing;
-    const struct ha_fleet_loss *worst = r->worst != NULL ? r->worst : r->zone;
-
-    if ((s->lack == HA_LACKS_NOTHING ? s->aim : s->lacking) != HA_RESERVE_ZONE) {
-        return &r->node;
-    }
-    for (uint32_t z = 0; z < r->n_zones && s->lack == HA_LACKS_ROOM; z++) {
-        if (r->zone[z].n_no_room > worst->n_no_room) {
-            worst = &r->zone[z];
-        }
-    }
-    return worst;
-}
-
 static bool is_drain(const struct ha_fleet_loss *loss)
 {
     return loss->n_nodes == 1 && loss->n_drain_no_room > 0;
@@ -133,7 +115,7 @@ static void list_failures(const struct plot_fleet *f, struct bars *bars,
 {
     const struct ha_reserves *r = &f->reserves;
     const struct ha_standing *s = &r->standing;
-    const struct ha_fleet_loss *deciding = find_deciding(r);
+    const struct ha_fleet_loss *deciding = ha_reserves_deciding(r);
 
     *bars = (struct bars){.key = {"Pending: no headroom",
                                   "not replaced in a failure, as in a StatefulSet",

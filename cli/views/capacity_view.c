@@ -34,27 +34,6 @@ void cli_add_capacity_words(struct cli_document *doc, struct ha_capacity_words w
     cli_add(doc, " %s", words.reason);
 }
 
-/* The loss after which most stay down, then most pods find no room, then most stop. */
-static const struct ha_fleet_loss *worst_loss(const struct ha_reserves *r)
-{
-    const struct ha_standing *s = &r->standing;
-    const bool is_node = s->lack != HA_LACKS_NOTHING && s->lacking == HA_RESERVE_NODE;
-    const struct ha_fleet_loss *worst = &r->node;
-
-    for (uint32_t z = 0; z < r->n_zones && s->aim == HA_RESERVE_ZONE && !is_node; z++) {
-        const struct ha_fleet_loss *l = &r->zone[z];
-
-        if (l->n_down != worst->n_down         ? l->n_down > worst->n_down
-            : l->n_no_room != worst->n_no_room ? l->n_no_room > worst->n_no_room
-            : l->n_stopped != worst->n_stopped
-                ? l->n_stopped > worst->n_stopped
-                : l->n_added > worst->n_added || !worst->is_zone) {
-            worst = l;
-        }
-    }
-    return worst;
-}
-
 /* "3 pods stay Pending (not enough CPU for shop/web)". */
 static const char *pending_words(struct cli_document *doc, const struct ha_fleet *f,
                                  const struct ha_fleet_pod *pod, uint32_t n,
@@ -141,7 +120,7 @@ static void add_line(struct cli_document *doc, const char *text)
 void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
                         const struct ha_reserves *r)
 {
-    const struct ha_fleet_loss *l = worst_loss(r);
+    const struct ha_fleet_loss *l = ha_reserves_deciding(r);
 
     if (f->n_pending > 0) {
         cli_line(doc, "Without any failure, %s.",

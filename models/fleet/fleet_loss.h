@@ -129,4 +129,8 @@ bool ha_reserves_hold(const struct ha_reserves *r, enum ha_reserve which);
  * survives the loss of the only zone, and no quorum that of either of two. */
 bool ha_reserves_lack_zones(const struct ha_reserves *r);
 
+/* Returns the loss that shows the verdict: the worst node's if that decides, and else
+ * the one after which most tenants stay down, most pods find no room, or most stop. */
+const struct ha_fleet_loss *ha_reserves_deciding(const struct ha_reserves *reserves);
+
 #endif

@@ -321,3 +321,23 @@ bool ha_reserves_lack_zones(const struct ha_reserves *r)
     }
     return r->worst != NULL && r->worst->n_down > 0;
 }
+
+const struct ha_fleet_loss *ha_reserves_deciding(const struct ha_reserves *r)
+{
+    const struct ha_standing *s = &r->standing;
+    const bool is_node = s->lack != HA_LACKS_NOTHING && s->lacking == HA_RESERVE_NODE;
+    const struct ha_fleet_loss *worst = &r->node;
+
+    for (uint32_t z = 0; z < r->n_zones && s->aim == HA_RESERVE_ZONE && !is_node; z++) {
+        const struct ha_fleet_loss *l = &r->zone[z];
+
+        if (l->n_down != worst->n_down         ? l->n_down > worst->n_down
+            : l->n_no_room != worst->n_no_room ? l->n_no_room > worst->n_no_room
+            : l->n_stopped != worst->n_stopped
+                ? l->n_stopped > worst->n_stopped
+                : l->n_added > worst->n_added || !worst->is_zone) {
+            worst = l;
+        }
+    }
+    return worst;
+}
