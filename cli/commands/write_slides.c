@@ -11,36 +11,33 @@
 #include "cli/console/signals.h"
 #include "cli/views/fleet_view.h"
 #include "models/advice/words/decision_summary.h"
+#include "models/advice/words/decision_words.h"
 #include "models/capacity/capacity_words.h"
 #include "plots/capacity.h"
 #include "plots/changes_slide.h"
 #include "plots/fleet_chart.h"
 #include "plots/headroom_chart.h"
 
-/* The order and the saving are its rows. The head's sentences become warnings. */
+/* The steps are its rows. The head's sentences become warnings. */
 static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *arena,
                         struct plot_deck *deck, struct sim_err *err)
 {
-    const struct ha_capacity_line *end = d->line + d->n_lines;
-    struct plot_changes changes = {.heading = {"Change"}};
+    struct plot_changes changes = {
+        d->steps.n > 0 ? ha_capital(arena, d->steps_title) : NULL,
+        "The counts come with caveats", .heading = {"Change"}};
 
-    for (const struct ha_capacity_line *l = d->line; l < end; l++) {
-        if (l->label == HA_LABEL_ORDER || l->label == HA_LABEL_SAVING) {
-            plot_changes_add(&changes, (struct plot_change){.text = l->plain});
-        }
+    for (uint32_t i = 0; i < d->steps.n; i++) {
+        plot_changes_add(&changes, (struct plot_change){
+                                       .text = ha_capital(arena, d->steps.step[i])});
     }
-    changes.title = changes.n == 0  ? "The counts come with caveats"
-                    : changes.n > 1 ? "Order the new nodes first; a saving can follow"
-                    : d->saving != NULL ? "One change leads to the smaller cluster"
-                                        : "One order leads to the recommended cluster";
-    for (const struct ha_capacity_line *l = d->line; l < end; l++) {
-        if (l->label == HA_IN_HEAD || l->label == HA_LABEL_WARNING) {
-            plot_changes_add(
-                &changes,
-                (struct plot_change){ha_label_text(HA_LABEL_WARNING), l->plain, NULL});
-        } else if (l->label == HA_LABEL_ASSUMPTIONS) {
-            changes.foot =
-                sim_arena_printf(arena, "%s: %s", ha_label_text(l->label), l->plain);
+    for (const struct ha_capacity_line *l = d->line; l < d->line + d->n_lines; l++) {
+        const char *label =
+            ha_label_text(l->label == HA_IN_HEAD ? HA_LABEL_WARNING : l->label);
+
+        if (l->label != HA_LABEL_ASSUMPTIONS) {
+            plot_changes_add(&changes, (struct plot_change){label, l->plain, NULL});
+        } else {
+            changes.foot = sim_arena_printf(arena, "%s: %s", label, l->plain);
         }
     }
     return plot_changes_draw(&changes, deck, err);

@@ -64,7 +64,11 @@ void cli_add_loads(struct cli_document *doc, const struct ha_capacity_decision *
 
     for (uint32_t i = 0; d->n == 1 && d->growth != NULL && i < d->growth->n_points;
          i++) {
-        ha_nodes_table_add_load(&loads, &doc->arena, &d->growth->point[i], d->growth);
+        const struct ha_capacity *c = &d->growth->point[i];
+
+        if (i == 0 || ha_capacity_order(c)->n != ha_capacity_order(c - 1)->n) {
+            ha_nodes_table_add_load(&loads, &doc->arena, c, d->growth);
+        }
     }
     if (loads.n_rows > (d->table.row->pool != NULL ? 0 : d->table.n_rows)) {
         ha_nodes_table_fill(&loads, &doc->arena);

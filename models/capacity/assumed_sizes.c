@@ -56,17 +56,16 @@ static const struct ha_host_node *node_of(const struct ha_host *host,
 /* Returns the size that is assumed for a pool or node of the settings, or NULL. An
  * instance type settles all sizes but the disk. */
 static const char *amount_of(struct sim_arena *arena, const struct ha_design *d,
-                             const struct ha_yaml *item, enum ha_size_kind kind)
+                             const struct ha_yaml *item,
+                             const struct ha_host_node *node, enum ha_size_kind kind)
 {
     const struct ha_yaml *usual = ha_host_default(arena, "nodePools[].capacity");
     const struct ha_yaml *own = ha_yaml_get(item, "capacity");
     const struct ha_yaml *given = own != NULL ? own : usual;
     const struct ha_yaml *what_if = ha_yaml_get(d->host_values, "whatIf");
-    const struct ha_host_node *node = node_of(&d->host, item);
     const bool is_omitted = omits(item, usual, kinds[kind].key);
 
-    if (node == NULL || ha_node_is_dedicated(node) ||
-        (kind != HA_SIZE_DISK && *ha_yaml_text_at(what_if, "nodeType") != '\0')) {
+    if (kind != HA_SIZE_DISK && *ha_yaml_text_at(what_if, "nodeType") != '\0') {
         return NULL;
     }
     if (kind == HA_SIZE_MACHINE) {
@@ -119,8 +118,14 @@ struct ha_assumed_size ha_assumed_size(struct sim_arena *arena,
 
     for (uint32_t i = n_pools + ha_yaml_count(nodes); i-- > 0;) {
         const bool is_pool = i < n_pools;
-        const char *amount = amount_of(
-            arena, d, is_pool ? pools->item[i] : nodes->item[i - n_pools], kind);
+        const struct ha_yaml *item =
+            is_pool ? pools->item[i] : nodes->item[i - n_pools];
+        const struct ha_host_node *node = node_of(&d->host, item);
+
+        if (node == NULL || ha_node_is_dedicated(node)) {
+            continue;
+        }
+        const char *amount = amount_of(arena, d, item, node, kind);
 
         if (amount == NULL) {
             where = "on some nodes";

@@ -46,7 +46,7 @@ struct ha_capacity_question {
 struct ha_capacity_line {
     enum ha_screen_label label;
     const char *text;
-    const char *plain; /* The same without any flag, for slides. */
+    const char *plain; /* The same without any flag, for slides; or NULL. */
 };
 
 struct ha_capacity_decision {
@@ -84,6 +84,10 @@ struct ha_capacity_decision {
      * Saving, Warning and Assumptions. */
     uint32_t n_lines;
     struct ha_capacity_line *line;
+    /* The steps of the order, or else of the saving, and a clause that says where
+     * they lead. There are no steps if nothing changes. */
+    struct ha_node_steps steps;
+    const char *steps_title;
     struct ha_notes notes; /* All that the answer assumes or leaves out, in full. */
 };
 

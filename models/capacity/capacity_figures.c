@@ -106,16 +106,6 @@ static void add_pool(struct ha_capacity_figures *f,
     }
 }
 
-static uint32_t count_leaders(const struct ha_pools *all)
-{
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < all->n; i++) {
-        n += all->pool[i].leader == i;
-    }
-    return n;
-}
-
 /* ---- headroom ---- */
 
 /* Returns the resource that sets a pool's count, or else its fullest one. A shortage
@@ -188,6 +178,7 @@ static bool shows_verdict(const struct ha_pool_headroom *h, const struct ha_capa
             strcmp(c->today.short_of, ha_short_of_resource[h->resource]) == 0);
 }
 
+/* The counts of a what-if are for the largest failure, so its headroom is too. */
 static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
                                              const struct ha_capacity_decision *d)
 {
@@ -196,9 +187,11 @@ static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
     const struct ha_nodes_needed *own = is_short ? ha_capacity_order(c) : d->saving;
     const uint32_t i = deciding_pool(c, own);
     struct ha_pool_headroom h = {
-        count_leaders(c->pools) > 1 ? ha_pool_group_name(arena, c->pools, i) : NULL,
+        ha_pools_count_leaders(c->pools) > 1 ? ha_pool_group_name(arena, c->pools, i)
+                                             : NULL,
         resource_of(c, i),
-        .reserve = is_short ? ha_capacity_setting(c, i) : ha_capacity_top(c)};
+        .reserve =
+            is_short && d->n == 1 ? ha_capacity_setting(c, i) : ha_capacity_top(c)};
 
     if (h.resource == HA_SCHED_N_RESOURCES) {
         return h;
@@ -234,10 +227,11 @@ ha_capacity_figures_of(struct sim_arena *arena, const struct ha_capacity_decisio
     f->is_assumed = d->focus->variant->target->design.host.is_default;
     if (d->n > 1) {
         add_alternatives(f, d);
-    } else if (count_leaders(all) < 2) {
+    } else if (ha_pools_count_leaders(all) < 2) {
         add_pool(f, d, WHOLE, "All nodes");
     }
-    for (uint32_t i = 0; d->n == 1 && count_leaders(all) > 1 && i < all->n; i++) {
+    for (uint32_t i = 0; d->n == 1 && ha_pools_count_leaders(all) > 1 && i < all->n;
+         i++) {
         if (all->pool[i].leader == i) {
             add_pool(f, d, i, ha_pool_group_name(arena, all, i));
         }

@@ -18,21 +18,20 @@
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
-/* Adds a line unless `plain` is NULL. `text` is NULL if it is the same. */
+/* Adds a line unless `text` is NULL. `plain` is NULL if slides leave the line out. */
 static void add_both(struct ha_capacity_decision *d, enum ha_screen_label label,
                      const char *plain, const char *text)
 {
     SIM_CHECK(d->n_lines < MOST_LINES + d->focus->variant->target->design.n_warnings);
-    if (plain != NULL) {
-        d->line[d->n_lines++] =
-            (struct ha_capacity_line){label, text != NULL ? text : plain, plain};
+    if (text != NULL) {
+        d->line[d->n_lines++] = (struct ha_capacity_line){label, text, plain};
     }
 }
 
 static void add(struct ha_capacity_decision *d, enum ha_screen_label label,
                 const char *text)
 {
-    add_both(d, label, text, NULL);
+    add_both(d, label, text, text);
 }
 
 /* Makes a sentence of a clause about one row, and names the row unless the headline
@@ -147,12 +146,15 @@ static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
 static const char *lacking_words(struct sim_arena *arena,
                                  const struct ha_alternative *row)
 {
-    const struct ha_capacity_words words =
-        ha_standing_words(arena, &row->lacking->today);
+    struct ha_capacity_words words = ha_standing_words(arena, &row->lacking->today);
     const char *when =
         row->is_current && (row->point == NULL || row->lacking == row->point) ? " today"
                                                                               : "";
 
+    if (ha_pools_count_leaders(row->lacking->pools) > 1 &&
+        ha_capacity_is_short(row->lacking)) {
+        words.reason = ha_short_pool_words(arena, row->lacking);
+    }
     if (row->point != NULL && row->lacking > row->point &&
         row->variant->growth->wish.monthly_frac > 0) {
         when = TEXT(" from month %u", (uint32_t)(row->lacking - row->point));
@@ -190,7 +192,10 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
         add(d, HA_IN_HEAD, "The search for the number of nodes was stopped.");
     }
     if (d->lacking != NULL && d->lacking != d->told) {
-        add(d, HA_IN_HEAD, lacking_words(arena, d->lacking));
+        const char *text = lacking_words(arena, d->lacking);
+
+        /* A slide does not warn of the shortage that its order mends. */
+        add_both(d, HA_IN_HEAD, d->order != NULL ? NULL : text, text);
     }
     if (d->focus->fleet->n_parts == 0 && !design->host.has_usage) {
         add_both(
@@ -200,6 +205,25 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
 }
 
 /* ---- the order and the saving ---- */
+
+static struct ha_cluster_size cluster_of(const struct ha_alternative *row,
+                                         const struct ha_pool_use *use)
+{
+    return (struct ha_cluster_size){&row->variant->target->design.host, row->c->pools,
+                                    use};
+}
+
+/* Slides show the steps as rows, below a title with their result. */
+static void set_steps(struct ha_capacity_decision *d, struct sim_arena *arena,
+                      struct ha_node_steps steps, const char *when,
+                      const struct ha_nodes_needed *size)
+{
+    d->steps = steps;
+    d->steps_title = TEXT("%s%s to %s%s", when,
+                          steps.n > 1 ? "these changes lead" : "this change leads",
+                          ha_counted(arena, size->n, "node"),
+                          ha_price_change_words(arena, d->focus->c, NULL, size));
+}
 
 static void add_order(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
@@ -217,31 +241,36 @@ static void add_order(struct ha_capacity_decision *d, struct sim_arena *arena)
     if (order == NULL || order->n == 0) {
         return;
     }
-    const char *changes =
-        ha_change_words(arena, &row->variant->target->design.host, today->pools,
-                        today->use, row->c->pools, order->pool);
+    const struct ha_node_steps steps = ha_steps_between(
+        arena, cluster_of(d->focus, today->use), cluster_of(row, order->pool));
     const char *price = ha_price_change_words(arena, today, NULL, order);
 
-    if (changes != NULL) {
-        add(d, HA_LABEL_ORDER,
-            ha_sentence_of(arena, TEXT("%s%s%s", when, changes, price)));
+    if (steps.n > 0) {
+        set_steps(d, arena, steps, when, order);
+        add_both(d, HA_LABEL_ORDER, NULL,
+                 ha_sentence_of(arena, TEXT("%s%s%s", when, steps.clause, price)));
     }
 }
 
 static void add_saving(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const struct ha_capacity *c = d->focus->c;
-    const char *changes =
-        d->saving == NULL
-            ? NULL
-            : ha_change_words(arena, &d->focus->variant->target->design.host, c->pools,
-                              d->order != NULL ? d->order->pool : c->use, c->pools,
-                              d->saving->pool);
 
-    if (changes != NULL) {
-        add(d, HA_LABEL_SAVING,
-            TEXT("You could %s%s.", changes,
-                 ha_price_change_words(arena, c, d->order, d->saving)));
+    if (d->saving == NULL) {
+        return;
+    }
+    const struct ha_node_steps steps = ha_steps_between(
+        arena, cluster_of(d->focus, d->order != NULL ? d->order->pool : c->use),
+        cluster_of(d->focus, d->saving->pool));
+
+    if (steps.n > 0) {
+        const char *text = TEXT("You could %s%s.", steps.clause,
+                                ha_price_change_words(arena, c, d->order, d->saving));
+
+        add_both(d, HA_LABEL_SAVING, d->order != NULL ? text : NULL, text);
+    }
+    if (d->order == NULL) {
+        set_steps(d, arena, steps, "", d->saving);
     }
 }
 
@@ -295,12 +324,12 @@ static const char *maximum_words(struct sim_arena *arena,
 }
 
 /* Names the maxima that the chosen row exceeds. If none is chosen, they are those of
- * the last row that exceeds any. */
+ * the first row that exceeds any. */
 static void add_maxima(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const char *all = NULL;
 
-    for (uint32_t k = d->n; k-- > 0 && all == NULL;) {
+    for (uint32_t k = 0; k < d->n && all == NULL; k++) {
         const struct ha_alternative *row = &d->row[k];
 
         for (uint32_t i = 0;

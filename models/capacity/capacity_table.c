@@ -267,7 +267,10 @@ static void fill_alternative(const char **cell, struct sim_arena *arena,
     } else if (a->size.n > ha_capacity_advised(a->c)->n) {
         cell[KEPT] = count;
     }
-    cell[BY_POOL] = by_pool_cell(arena, a->c->pools, &a->size);
+    /* A group for each zone would make the cell too long. The order names them all. */
+    if (ha_pools_count_leaders(a->c->pools) == a->c->pools->n) {
+        cell[BY_POOL] = by_pool_cell(arena, a->c->pools, &a->size);
+    }
     cell[COST] = cost;
 }
 

@@ -245,11 +245,12 @@ const char *ha_pending_workload(struct sim_arena *arena, const struct ha_fleet *
     return TEXT("%s", name != NULL ? ha_short(name, 120).s : "a pod");
 }
 
-/* Says what the nodes lack, and in which failure. `nodes` names them: "your 12", or "12
- * nodes". */
+/* Says what the nodes lack, and in which failure. `whose` is "your ", for example, or
+ * empty. */
 static const char *shortage_reason(struct sim_arena *arena, const struct ha_standing *s,
-                                   const char *nodes)
+                                   const char *whose)
 {
+    const char *nodes = TEXT("%s%s", whose, ha_counted(arena, s->n_nodes, "node"));
     const char *short_of = ha_shortage_words(s->short_of);
     const char *load = load_words(arena, s);
     /* One application, or today's load, goes without saying. */
@@ -273,7 +274,8 @@ static const char *shortage_reason(struct sim_arena *arena, const struct ha_stan
         return TEXT("only %u of %s fit%s on %s (not enough %s).", s->n_placed, load,
                     s->n_placed == 1 ? "s" : "", nodes, short_of);
     }
-    return TEXT("%s %s not fit on %s (not enough %s).", load,
+    return TEXT("%s %s not fit on %s (not enough %s).",
+                s->n_wanted == 1 ? TEXT("the %s", s->nouns.tenant) : load,
                 s->n_wanted > 1 ? "do" : "does", nodes, short_of);
 }
 
@@ -290,16 +292,16 @@ struct ha_capacity_words ha_standing_words(struct sim_arena *arena,
                  carry_words(arena, s, s->aim, ha_reserve_failure(arena, s, s->aim)),
                  load_words(arena, s))};
     case HA_LACKS_ROOM:
-        return (struct ha_capacity_words){
-            false, "Too few nodes",
-            shortage_reason(arena, s, ha_counted(arena, s->n_nodes, "node"))};
+        return (struct ha_capacity_words){false, "Too few nodes",
+                                          shortage_reason(arena, s, "")};
     case HA_LACKS_ZONES:
         return (struct ha_capacity_words){
             false, "Not zone-tolerant",
             TEXT("%s, so more nodes will not help.",
-                 s->n_zones < 2 ? "all nodes are in one zone"
-                                : TEXT("a majority of the %s needs three zones",
-                                       s->nouns.members))};
+                 s->n_zones < 2
+                     ? "all nodes are in one zone"
+                     : TEXT("it takes three zones to keep a majority of the %s",
+                            s->nouns.members))};
     default:
         return (struct ha_capacity_words){
             false,
@@ -324,7 +326,7 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
         const enum ha_reserve setting = ha_capacity_setting(c, 0);
 
         words.lead = TEXT("You need %s%s", ha_nodes_words(arena, needed), when);
-        words.reason = shortage_reason(arena, s, TEXT("%s %u", s->whose, s->n_nodes));
+        words.reason = shortage_reason(arena, s, TEXT("%s ", s->whose));
         /* Today's nodes may fail in a smaller event than the one that sets the
          * count. */
         if (setting > s->lacking) {
@@ -334,7 +336,7 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
         if (setting > s->lacking && s->lack == HA_LACKS_ROOM &&
             s->lacking == HA_RESERVE_NODE && s->n_nodes > s->n_spare) {
             words.reason =
-                TEXT("%s %u run out of %s even in %s.", s->whose, s->n_nodes,
+                TEXT("%s %u nodes run out of %s even in %s.", s->whose, s->n_nodes,
                      ha_shortage_words(s->short_of), lacking_words(arena, s));
         }
     } else if (s->lack == HA_LACKS_ROOM && c->large_node != NULL) {

@@ -186,6 +186,16 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
     return all;
 }
 
+uint32_t ha_pools_count_leaders(const struct ha_pools *pools)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < pools->n; i++) {
+        n += pools->pool[i].leader == i;
+    }
+    return n;
+}
+
 const char *ha_node_type_words(struct sim_arena *arena, const struct ha_host_node *node)
 {
     const char *type = ha_node_type(node->object);

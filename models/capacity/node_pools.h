@@ -58,6 +58,9 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
  * that a whatIf setting has added. */
 uint32_t ha_pools_find(const struct ha_pools *pools, const struct ha_host_node *node);
 
+/* Counts the pools, and takes those that are sized together as one. */
+uint32_t ha_pools_count_leaders(const struct ha_pools *pools);
+
 /* Returns a node's instance type or, if it has none, its size, such as "8x32Gi". */
 const char *ha_node_type_words(struct sim_arena *arena,
                                const struct ha_host_node *node);

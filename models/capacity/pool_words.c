@@ -59,12 +59,13 @@ const char *ha_pool_words(struct sim_arena *arena, const struct ha_pools *all,
                 name);
 }
 
-/* "today", or "with 30 virtual clusters,". */
-static const char *load_words(struct sim_arena *arena, const struct ha_capacity *c)
+/* Returns "with 30 virtual clusters, ", or `usual` for today's load. */
+static const char *load_words(struct sim_arena *arena, const struct ha_capacity *c,
+                              const char *usual)
 {
     return c->n_tenants == (c->today.n_wanted > 0 ? 1 : 100)
-               ? "today"
-               : TEXT("with %s,", ha_tenants_words(arena, &c->today, c->n_tenants));
+               ? usual
+               : TEXT("with %s, ", ha_tenants_words(arena, &c->today, c->n_tenants));
 }
 
 /* ---- the order ---- */
@@ -101,40 +102,60 @@ static const char *lack_words(struct sim_arena *arena, const struct ha_capacity 
                 ha_kept_free_words(arena, c->today.margin_frac));
 }
 
+/* Of the pools that must grow, returns the one that runs out in the smallest event. */
+static uint32_t worst_pool(const struct ha_capacity *c)
+{
+    uint32_t worst = 0;
+
+    for (uint32_t i = 1; i < c->pools->n; i++) {
+        if (ha_capacity_added(c, i) > 0 && (ha_capacity_added(c, worst) == 0 ||
+                                            first_lack(c, i) < first_lack(c, worst))) {
+            worst = i;
+        }
+    }
+    return worst;
+}
+
+/* An empty pool grows for the sake of its twins in the other zones. */
+static uint32_t full_twin(const struct ha_capacity *c, uint32_t i)
+{
+    return c->pools->pool[i].n_nodes > 0 ? i : c->pools->pool[i].leader;
+}
+
+const char *ha_short_pool_words(struct sim_arena *arena, const struct ha_capacity *c)
+{
+    const uint32_t worst = worst_pool(c);
+
+    return TEXT("%sthe pool %s %s.", load_words(arena, c, ""),
+                NAME(c, full_twin(c, worst)), lack_words(arena, c, worst));
+}
+
 struct ha_capacity_words ha_order_words(struct sim_arena *arena,
                                         const struct ha_capacity *c, const char *when)
 {
+    const uint32_t worst = worst_pool(c);
+    const uint32_t full = full_twin(c, worst);
     uint32_t n_pools = 0;
-    uint32_t worst = 0;  /* the pool that runs out in the smallest event */
     uint32_t setter = 0; /* the pool whose count is set by the largest event */
 
     for (uint32_t i = 0; i < c->pools->n; i++) {
-        if (ha_capacity_added(c, i) == 0) {
-            continue;
-        }
-        if (n_pools == 0 ||
-            ha_capacity_setting(c, i) > ha_capacity_setting(c, setter)) {
+        if (ha_capacity_added(c, i) > 0 &&
+            (n_pools++ == 0 ||
+             ha_capacity_setting(c, i) > ha_capacity_setting(c, setter))) {
             setter = i;
-        }
-        if (n_pools++ == 0 || first_lack(c, i) < first_lack(c, worst)) {
-            worst = i;
         }
     }
     if (ha_capacity_setting(c, setter) > first_lack(c, worst)) {
         when = TEXT("%s to cover %s", when,
                     ha_limit_failure(arena, c, ha_capacity_setting(c, setter), setter));
     }
-    /* An empty pool grows for the sake of its twins in the other zones. */
-    const uint32_t full =
-        c->pools->pool[worst].n_nodes > 0 ? worst : c->pools->pool[worst].leader;
-
     return (struct ha_capacity_words){
         false,
         TEXT("Add %s to %s%s", ha_counted(arena, c->order.n - c->today.n_nodes, "node"),
              n_pools == 1 ? TEXT("the pool %s", NAME(c, worst))
                           : TEXT("%u pools", n_pools),
              when),
-        TEXT("%s %s %s.", load_words(arena, c),
+        TEXT("%s%s %s.", load_words(arena, c, "today "),
              n_pools > 1 || full != worst ? NAME(c, full) : "it",
              lack_words(arena, c, worst))};
 }
@@ -151,7 +172,7 @@ static uint64_t zones_of(const struct ha_pool_use *use)
     return zones;
 }
 
-/* Says where a pool's nodes are to be: " (2 per zone)", or " in a new zone". */
+/* Says where a pool's nodes are to be: " (2 per zone)", or " in zone a". */
 static const char *where_words(struct sim_arena *arena, const struct ha_host *host,
                                const struct ha_pool_use *before,
                                const struct ha_pool_use *after)
@@ -164,9 +185,7 @@ static const char *where_words(struct sim_arena *arena, const struct ha_host *ho
     for (uint32_t z = 0; z < host->n_zones; z++) {
         const uint32_t n = after->n_in_zone[z];
         const char *own = host->zone[z].name;
-        const char *name = host->zone[z].is_added
-                               ? "a new zone"
-                               : TEXT("%s%s", ha_zone_noun(own), ha_short(own, 40).s);
+        const char *name = TEXT("%s%s", ha_zone_noun(own), ha_short(own, 40).s);
 
         if (n > 0 && n_zones == 1) {
             return is_even ? "" : TEXT(" in %s", name);
@@ -191,42 +210,105 @@ static const char *type_words(struct sim_arena *arena, const struct ha_pool_use 
                : " of the new size";
 }
 
-const char *ha_change_words(struct sim_arena *arena, const struct ha_host *host,
-                            const struct ha_pools *old_pools,
-                            const struct ha_pool_use *before,
-                            const struct ha_pools *pools,
-                            const struct ha_pool_use *after)
+/* What happens to one pool, in three parts: "grow", "search", "from 3 to 6 nodes". */
+struct change {
+    const char *verb; /* NULL if nothing happens */
+    const char *name, *result;
+    bool shrinks;
+};
+
+/* A running node cannot change its type, so a new type replaces all nodes. */
+static struct change change_of(struct sim_arena *arena, struct ha_cluster_size before,
+                               struct ha_cluster_size after, uint32_t i)
 {
-    const char *list = NULL;
-    const char *shrunk = NULL;
+    const uint32_t k = ha_pools_find(before.pools, after.pools->pool[i].node);
+    const struct ha_pool_use *to = &after.use[i];
+    const struct ha_pool_use *from =
+        k < before.pools->n ? &before.use[k] : &(struct ha_pool_use){0};
+    const bool is_retyped =
+        from->type != NULL && to->type != NULL && strcmp(from->type, to->type) != 0;
+    const char *nodes = TEXT("%s%s%s", ha_counted(arena, to->n_nodes, "node"),
+                             is_retyped ? type_words(arena, to) : "",
+                             where_words(arena, after.host, from, to));
+    struct change c = {NULL, TEXT("the pool %s", NAME(&after, i)),
+                       TEXT("with %s", nodes), to->n_nodes < from->n_nodes};
 
-    for (uint32_t i = 0; i < pools->n; i++) {
-        const uint32_t k = ha_pools_find(old_pools, pools->pool[i].node);
-        const struct ha_pool_use *to = &after[i];
-        const struct ha_pool_use *from =
-            k < old_pools->n ? &before[k] : &(struct ha_pool_use){0};
-        const bool is_retyped =
-            from->type != NULL && to->type != NULL && strcmp(from->type, to->type) != 0;
-        const char *name = ha_pool_words(arena, pools, i);
-        const char *nodes = TEXT("%s%s%s", ha_counted(arena, to->n_nodes, "node"),
-                                 is_retyped ? type_words(arena, to) : "",
-                                 where_words(arena, host, from, to));
+    if (k == before.pools->n) {
+        c.verb = to->n_nodes > 0 ? "create" : NULL;
+    } else if (is_retyped) {
+        c.verb = TEXT("replace the %s in", ha_counted(arena, from->n_nodes, "node"));
+    } else if (to->n_nodes != from->n_nodes) {
+        c.verb = c.shrinks ? "shrink" : "grow";
+        c.name = ha_pool_words(arena, after.pools, i);
+        c.result = TEXT("from %u to %s", from->n_nodes, nodes);
+    } else if (zones_of(to) != zones_of(from)) {
+        c.verb = "rebalance";
+        c.result = TEXT("to %s", nodes);
+    }
+    return c;
+}
 
-        if (k == old_pools->n && to->n_nodes > 0) {
-            append(arena, &list, "; ", TEXT("create the pool %s with %s", name, nodes));
-        } else if (to->n_nodes != from->n_nodes) {
-            append(arena, to->n_nodes > from->n_nodes ? &list : &shrunk, "; ",
-                   TEXT("%s %s from %u to %s",
-                        to->n_nodes > from->n_nodes ? "grow" : "shrink", name,
-                        from->n_nodes, nodes));
-        } else if (is_retyped || zones_of(to) != zones_of(from)) {
-            append(arena, &list, "; ", TEXT("change %s to %s", name, nodes));
+static bool is_alike(const struct change *a, const struct change *b)
+{
+    return strcmp(a->verb, b->verb) == 0 && strcmp(a->result, b->result) == 0;
+}
+
+/* Adds the pools that shrink, or else the others. Neighbours that change alike share
+ * their part of the clause. */
+static void add_changes(struct ha_node_steps *steps, struct sim_arena *arena,
+                        struct ha_cluster_size before, struct ha_cluster_size after,
+                        bool shrinks)
+{
+    struct change all[HA_MOST_POOLS];
+    const char *joint = shrinks ? "; then " : "; ";
+    const char *names = NULL;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < after.pools->n; i++) {
+        all[n] = change_of(arena, before, after, i);
+        n += all[n].verb != NULL && all[n].shrinks == shrinks;
+    }
+    for (const struct change *c = all; c < all + n; c++) {
+        steps->step[steps->n++] = TEXT("%s %s %s", c->verb, c->name, c->result);
+        if (c + 1 < all + n && is_alike(c, c + 1)) {
+            append(arena, &names, ", ", c->name);
+            continue;
         }
+        append(arena, &steps->clause, joint,
+               names != NULL
+                   ? TEXT("%s %s and %s each %s", c->verb, names, c->name, c->result)
+                   : steps->step[steps->n - 1]);
+        joint = "; ";
+        names = NULL;
     }
-    if (shrunk != NULL) { /* The pods of removed nodes need the new ones first. */
-        append(arena, &list, "; then ", shrunk);
+}
+
+/* Adds a step if the first cluster has more zones than the second. */
+static void add_zones(struct ha_node_steps *steps, struct sim_arena *arena,
+                      const char *verb, const struct ha_host *more,
+                      const struct ha_host *fewer)
+{
+    if (more->n_zones > fewer->n_zones) {
+        const uint32_t n = more->n_zones - fewer->n_zones;
+        const char *step = TEXT("%s %s", verb, n > 1 ? TEXT("%u zones", n) : "a zone");
+
+        steps->step[steps->n++] = step;
+        append(arena, &steps->clause, "; ", step);
     }
-    return list;
+}
+
+/* The pods of removed nodes need the new ones first. */
+struct ha_node_steps ha_steps_between(struct sim_arena *arena,
+                                      struct ha_cluster_size before,
+                                      struct ha_cluster_size after)
+{
+    struct ha_node_steps steps = {0};
+
+    add_zones(&steps, arena, "add", after.host, before.host);
+    add_changes(&steps, arena, before, after, false);
+    add_changes(&steps, arena, before, after, true);
+    add_zones(&steps, arena, "give up", before.host, after.host);
+    return steps;
 }
 
 const char *ha_price_change_words(struct sim_arena *arena,

@@ -25,14 +25,30 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
                                         const struct ha_capacity *capacity,
                                         const char *when);
 
-/* Lists the changes that lead from one cluster to another, such as "grow search from 3
- * to 6 nodes (2 per zone)". Each cluster is given by its pools and their usage, and
- * `host` has the zones of the second. Returns NULL if the two do not differ. */
-const char *ha_change_words(struct sim_arena *arena, const struct ha_host *host,
-                            const struct ha_pools *old_pools,
-                            const struct ha_pool_use *before,
-                            const struct ha_pools *pools,
-                            const struct ha_pool_use *after);
+/* Says which pool of a cluster that is short runs out first, as in "the pool search
+ * runs out of CPU in a node failure." */
+const char *ha_short_pool_words(struct sim_arena *arena,
+                                const struct ha_capacity *capacity);
+
+/* A cluster, as far as an order can change it. */
+struct ha_cluster_size {
+    const struct ha_host *host; /* for its zones */
+    const struct ha_pools *pools;
+    const struct ha_pool_use *use;
+};
+
+/* The way from one cluster to another, in the order in which to take its steps. */
+struct ha_node_steps {
+    /* All steps in one clause, such as "grow search from 3 to 6 nodes (2 per zone)". It
+     * is NULL if the clusters do not differ. */
+    const char *clause;
+    uint32_t n;
+    const char *step[HA_MOST_POOLS + 1]; /* a clause for each pool, and for the zones */
+};
+
+struct ha_node_steps ha_steps_between(struct sim_arena *arena,
+                                      struct ha_cluster_size before,
+                                      struct ha_cluster_size after);
 
 /* Returns the end of a sentence that compares the price of `size` with that of an order
  * or, if `order` is NULL, of today's nodes: ": $420/mo more than your 9 nodes". Returns

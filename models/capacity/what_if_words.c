@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "models/capacity/capacity_decision.h"
+#include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 #include "sim/check.h"
 
@@ -134,14 +135,21 @@ static struct ha_capacity_words counts_words(struct sim_arena *arena,
     bool is_tolerant = true;
 
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
-        if (d->n <= MOST_NAMED || row == cheapest || row == dearest) {
-            list = list != NULL ? TEXT("%s; %s", list, row_words(arena, row))
-                                : row_words(arena, row);
-        }
         if (row->size.n > 0) {
             least = row->size.n < least ? row->size.n : least;
             most = row->size.n > most ? row->size.n : most;
             is_tolerant &= tolerates(row);
+        }
+    }
+    /* If all rows need the same nodes, only their prices are left to say. */
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        const char *own = least == most && row->size.usd_month > 0
+                              ? TEXT("%s/mo with %s", ha_money(row->size.usd_month).s,
+                                     ha_short(row->name, 48).s)
+                              : row_words(arena, row);
+
+        if (d->n <= MOST_NAMED || row == cheapest || row == dearest) {
+            list = list != NULL ? TEXT("%s; %s", list, own) : own;
         }
     }
     char *lead =

@@ -70,7 +70,7 @@ host() {
     out_has "only node failures are judged"
     nines fleet -v $guide --set 'host.zones={a,b}' --set 'host.nodePools[0].count=5' --tenants 2 "${quick[@]}"
     expect_code 3
-    head -1 <<<"$out" | grep 'needs three zones'
+    head -1 <<<"$out" | grep 'takes three zones'
     fleet $guide --set 'host.zones={a,b}' --set 'host.nodePools[0].count=5' --set host.usage=60% --tenants 2
     expect_code 3
 }

@@ -49,7 +49,7 @@ EOF
     printf 'apiVersion: nines/v1\nkind: Host\ntenants: 12\n' >"$BATS_TEST_TMPDIR/host.yaml"
     nines fleet -v $guide -f "$BATS_TEST_TMPDIR/host.yaml"
     expect_code 3 # API pods must stay in their zone, and one zone has no room for them
-    out_has "the assumed 9 run out of CPU"
+    out_has "the assumed 9 nodes run out of CPU"
     out_has "12 virtual clusters like guide-corrected: all fit. 3 more would fit without any headroom"
     nines place $guide -f "$BATS_TEST_TMPDIR/host.yaml" --headroom
     out_has "3 more virtual clusters"

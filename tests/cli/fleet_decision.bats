@@ -137,7 +137,14 @@ node() {
     decides 3 '.order.pools | map({(.name): .nodes}) | add == {"in-a": 3, "in-b": 3, "in-a-zone-3": 3}' \
         "$tmp/eks.yaml" --set host.usage=55% --vary zones=2,3
     nines fleet "$tmp/eks.yaml" --set host.usage=55% --vary zones=2,3
-    out_has "Create the pool in-a-zone-3 with 3 nodes in a new zone; then shrink in-a from 5 to 3"
+    tr -s ' \n' ' ' <<<"$out" | grep -F "Add a zone; create the pool in-a-zone-3 with 3 nodes in zone-3; \
+then shrink in-a and in-b each from 5 to 3 nodes:"
+}
+
+@test "an order says that it gives up a zone" {
+    host 'zones: [a, b, c, d], usage: 10%, nodePools: [{count: 1}]'
+    nines fleet "$tmp/host.yaml" --vary zones=3,4
+    tr -s ' \n' ' ' <<<"$out" | grep -F "from 4 to 3 nodes (1 per zone); give up a zone:"
 }
 
 @test "a new zone needs only one of two pools that the pods can use, but each that they select" {

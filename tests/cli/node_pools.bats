@@ -38,6 +38,25 @@ eks() {
     valid configs/schema/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
 }
 
+@test "a what-if names the pool that is short, and its order replaces nodes of another type" {
+    local slides=$BATS_TEST_TMPDIR/slides
+
+    nines fleet $POOLS --node-sizes m6a.2xlarge --charts "$slides"
+    says "Too few nodes today: the pool search runs out of CPU"
+    says "then replace the 6 nodes in the pool apps with 3 nodes of m6a.2xlarge"
+    grep -q '<desc>These changes lead to 9 nodes: .373/mo less than your 9 nodes' "$slides/changes.svg"
+    pdftotext -layout "$slides/changes.pdf" - | grep -E '^ *2 +Replace the 6 nodes'
+    # The counts are for a zone outage, although today's pool lacks room in a node failure too.
+    answers 3 '.decision.headroom | .pool == "search" and .reserve == "zone_loss"' \
+        fleet $POOLS --node-sizes m6a.2xlarge
+}
+
+@test "the details of a growth list only the months in which nodes are added" {
+    # The pool needs 3 nodes up to 67%, 6 up to 133%, and then 9. It reaches 163% in month 12.
+    nines fleet $POOLS --set 'host.nodePools[1].usage=52%' --growth 10%/month -v
+    [ "$(sed -n '/^Growth/,/^$/p' <<<"$out" | awk 'NR > 2 && NF { printf "%s ", $1 }')" = "now 3 10 " ]
+}
+
 @test "growth names the pool that runs out first, and the month of its maximum" {
     # The pool is 63% full in month 2, and passes two thirds in month 3.
     nines fleet $POOLS --set 'host.nodePools[1].usage=52%' --growth 10%/month
@@ -120,7 +139,7 @@ eks() {
 @test "equal groups in different zones grow together" {
     eks "$(printf '{name: ng-%s, desiredCapacity: 1, availabilityZones: [eu-west-1%s]},' a a b b c c)" 3 1
     says "Add 3 nodes to 3 pools"
-    says "Grow ng-a from 1 to 2 nodes; grow ng-b from 1 to 2 nodes; grow ng-c from 1 to 2 nodes:"
+    says "Grow ng-a, ng-b and ng-c each from 1 to 2 nodes:"
 }
 
 @test "no count makes a pool in one zone zone-tolerant" {

@@ -166,7 +166,7 @@ def check(program, seed):
         assert own["autoscaler_max"] == (pool.most * zones or None), screen
         too_low = rf"for (the pool )?{pool.name} is too low"
         assert bool(re.search(too_low, screen)) == (0 < pool.most * zones < n), screen
-        grown = rf"[Gg]row (the pool )?{pool.name} from {today} to {n} node"
+        grown = rf"[Gg]row [^;:]*\b{pool.name}\b[^;:]* from {today} to {n} node"
         assert bool(re.search(grown, screen)) == (n > today), screen
     flags = re.search(r"To simulate the order, add:((?: --set \S+)*)", screen)
     settings = flags[1].split()[1::2] if flags else []

@@ -221,15 +221,18 @@ def check_followed(program, files, pools, screen, order):
     """Edits the groups as the line Order says. Each stays in its zone."""
     said = " ".join(screen.split("\nOrder ")[1].split())
     groups = json.loads(pathlib.Path("host.json").read_text(encoding="utf-8"))["managedNodeGroups"]
-    for group in groups:
-        if change := re.search(rf" {group['name']} (?:from \d+ )?to (\d+) nodes?(?: of (\S+\w))?",
-                               said):
-            group["desiredCapacity"] = int(change[1])
-            group["instanceType"] = change[2] or group["instanceType"]
-    for pool in pools:
-        created = rf"reate the pool ({pool.name}-z0-(zone-\d)) with (\d+) nodes? in a new zone"
-        for name, zone, n in re.findall(created, said):
-            groups.append(pool.group(name, int(n), [zone]))
+    for clause in said.split(":")[0].split(";"):
+        change = re.search(r" (?:to|with) (\d+) nodes?(?: of (\S+\w))?", clause)
+        names = re.findall(r"[\w-]+", clause)
+        for group in groups:
+            if group["name"] in names:
+                assert ("replace" in clause.lower()) == bool(change[2]), clause
+                group["desiredCapacity"] = int(change[1])
+                group["instanceType"] = change[2] or group["instanceType"]
+        for pool in pools:
+            for name, zone in re.findall(rf"the pool ({pool.name}-z0-(zone-\d))", clause):
+                assert said.startswith("Add ") and "create" in clause and zone in names, said
+                groups.append(pool.group(name, int(change[1]), [zone]))
     save_groups(groups)
     after, answer = ask(program, *files)
     assert answer["sizes"][0]["passes"], f"{screen}\nbut then:\n{after}"
