@@ -2,8 +2,8 @@
 /*
  * The API server accepts a workload whatever the LimitRange says, and then rejects its
  * pods. A StatefulSet has deleted the old pod by then, so the service never returns.
- * Such a design is refused. Every patch is loaded before it is shown (fix_check.c), so
- * this also keeps a fix from passing a bound.
+ * Such a design is refused, unless the judged service does not need those pods: one
+ * workload of a cluster must not prevent the answer about the others.
  *
  * Each item of a LimitRange bounds either each container or the sum of the pod, after
  * the defaults have been filled in. An amount that is still missing is not judged. The
@@ -16,6 +16,7 @@
 #include <string.h>
 
 #include "models/design/pod_resources.h"
+#include "models/design/service_needs.h"
 #include "models/design/syncer.h"
 #include "models/readers/apps/app_objects.h"
 
@@ -97,17 +98,25 @@ static int check_item(struct sim_arena *arena, const struct ha_yaml *item,
     return code;
 }
 
-static int check_object(struct ha_design *design, const struct ha_yaml *range,
-                        struct sim_err *err)
+int ha_limit_ranges_admit(struct ha_design *design, const struct ha_workload *w,
+                          struct sim_err *err)
 {
-    const struct ha_yaml *items = ha_yaml_at(range, "spec.limits");
     int code = 0;
 
-    for (uint32_t k = 0; k < design->n_workloads; k++) {
-        const struct ha_workload *w = design->workload[k];
-        const bool applies = w->object != NULL && ha_app_are_near(w->object, range);
+    if (design->vcluster.has_limit_range &&
+        (w->synced_by == NULL || ha_syncer_copies_pods(design))) {
+        code = check_item(&design->arena,
+                          ha_yaml_at(design->values, "policies.limitRange"), w, err);
+    }
+    for (uint32_t k = 0; w->object != NULL && k < ha_yaml_count(design->manifests);
+         k++) {
+        const struct ha_yaml *range = design->manifests->item[k];
+        const struct ha_yaml *items =
+            ha_app_is(range, "LimitRange") && ha_app_are_near(w->object, range)
+                ? ha_yaml_at(range, "spec.limits")
+                : NULL;
 
-        for (uint32_t i = 0; applies && code == 0 && i < ha_yaml_count(items); i++) {
+        for (uint32_t i = 0; code == 0 && i < ha_yaml_count(items); i++) {
             code = check_item(&design->arena, items->item[i], w, err);
         }
     }
@@ -116,21 +125,18 @@ static int check_object(struct ha_design *design, const struct ha_yaml *range,
 
 int ha_limit_ranges_check(struct ha_design *design, struct sim_err *err)
 {
-    const struct ha_yaml *of_chart = ha_yaml_at(design->values, "policies.limitRange");
-    int code = 0;
-
-    for (uint32_t i = 0; code == 0 && i < design->n_workloads; i++) {
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
         const struct ha_workload *w = design->workload[i];
 
-        if (design->vcluster.has_limit_range &&
-            (w->synced_by == NULL || ha_syncer_copies_pods(design))) {
-            code = check_item(&design->arena, of_chart, w, err);
+        if (design->has_control_plane || ha_service_needs(design, 0, w)) {
+            const int code = ha_limit_ranges_admit(design, w, err);
+
+            if (code != 0) {
+                return code;
+            }
+        } else if (ha_limit_ranges_admit(design, w, NULL) != 0) {
+            ha_design_warn(design, "a LimitRange rejects new pods of %.60s", w->title);
         }
     }
-    for (uint32_t i = 0; code == 0 && i < ha_yaml_count(design->manifests); i++) {
-        if (ha_app_is(design->manifests->item[i], "LimitRange")) {
-            code = check_object(design, design->manifests->item[i], err);
-        }
-    }
-    return code;
+    return 0;
 }

@@ -5,7 +5,12 @@
 
 #include "models/design/design.h"
 
-/* The design must have its workloads. Errors: SIM_ERR_INPUT, at the broken bound. */
+/* The design must have its workloads and services. Pods that the judged service does
+ * not need get only a warning. Errors: SIM_ERR_INPUT, at the broken bound. */
 int ha_limit_ranges_check(struct ha_design *design, struct sim_err *err);
+
+/* Fails likewise if the pods of this workload are rejected, whoever needs them. */
+int ha_limit_ranges_admit(struct ha_design *design, const struct ha_workload *w,
+                          struct sim_err *err);
 
 #endif

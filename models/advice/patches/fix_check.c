@@ -5,6 +5,8 @@
  * fix is left out if, with it,
  *
  *   - the design does not load, or a pod finds no node;
+ *   - a LimitRange rejects the pods of its workload, even if it did so before: the
+ *     rollout would replace pods that still run;
  *   - the check on pull requests (review.h) reports a loss of data, unless the user has
  *     named the fix with --step;
  *   - a pod must wait for a node that does not exist yet, with the same exception;
@@ -13,7 +15,7 @@
  *   - a further field is not simulated; or
  *   - its own finding is still there.
  *
- * A fault that the design had before is no reason to leave a fix out.
+ * Any other fault that the design had before is no reason to leave a fix out.
  *
  * Of the fixes that pass, some wait until --step names them: those that a running
  * system cannot take as they stand (fix_risks.h), and those that need more of a quota
@@ -43,6 +45,7 @@
 #include "models/readers/application_input.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_objects.h"
+#include "models/readers/limit_ranges.h"
 #include "models/text/input_faults.h"
 #include "models/text/yaml_file.h"
 #include "sim/check.h"
@@ -224,6 +227,21 @@ static uint32_t count_at_peak(const struct ha_lint *lint, struct ha_design *desi
     return seating.pending == HA_SCHED_NONE ? UINT32_MAX : seating.n_placed;
 }
 
+/* Loading refuses only the pods that the judged service needs. */
+static const char *find_rejection(const struct ha_lint *lint, struct ha_design *design)
+{
+    struct sim_err err;
+
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        if (ha_lint_is_patched(f) && f->workload < design->n_workloads &&
+            ha_limit_ranges_admit(design, design->workload[f->workload], &err) != 0) {
+            return TEXT("the result would not start: %s", err.message);
+        }
+    }
+    return NULL;
+}
+
 /* Returns what is wrong with the design after the fixes that are not left out. */
 static struct outcome try_fixes(const struct ha_lint *lint,
                                 const struct ha_design_request *request)
@@ -242,6 +260,7 @@ static struct outcome try_fixes(const struct ha_lint *lint,
         (void)ha_fleet_load_host(&design, NULL); /* it worked without the fixes */
         ha_lint_run(&own, &design, &scratch, NULL);
         find_faults(lint, &own, &o);
+        o.refusal = find_rejection(lint, &design);
         o.data_loss = find_data_loss(lint, &own);
         if (design.host.n_spares > 0 && !ha_seating_fits_today(&design)) {
             o.growth = "today's nodes cannot hold it: pods would stay Pending until "
