@@ -269,6 +269,26 @@ static void emit_nodes(struct ha_renderer *r, const struct ha_host_node *node,
     }
 }
 
+/* An affinity term may select namespaces by their labels. The API server gives each
+ * Namespace its name as a label. */
+static void emit_namespaces(struct ha_renderer *r)
+{
+    for (uint32_t i = 0; i < ha_yaml_count(r->design->manifests); i++) {
+        const struct ha_yaml *given = r->design->manifests->item[i];
+
+        if (strcmp(ha_yaml_text_at(given, "kind"), "Namespace") == 0) {
+            const char *name = ha_yaml_text_at(given, "metadata.name");
+            struct ha_yaml *labels =
+                ha_render_copy(r->arena, ha_yaml_at(given, "metadata.labels"));
+            struct ha_yaml *meta;
+
+            ha_render_emit(r, ha_render_new(r, "v1", "Namespace", name, NULL, &meta));
+            ha_tree_set_text(r->arena, labels, "kubernetes.io/metadata.name", name);
+            ha_yaml_set(r->arena, meta, "labels", labels);
+        }
+    }
+}
+
 void ha_render(struct sim_arena *arena, const struct ha_design *design,
                const uint32_t *n_pods, struct ha_rendered *out)
 {
@@ -282,15 +302,22 @@ void ha_render(struct sim_arena *arena, const struct ha_design *design,
         out->n_pods += out->count[i];
     }
     /* A workload has a priority class, 2 Services and 2 controllers. The design has 2
-     * policies and a default class. */
+     * policies and a default class. Any manifest may be a Namespace. */
     r.capacity = host->n_nodes + host->n_spares + host->n_classes + 3 * out->n_pods +
-                 5 * design->n_workloads + design->n_budgets + 3;
+                 5 * design->n_workloads + design->n_budgets + 3 +
+                 ha_yaml_count(design->manifests);
     out->pod = sim_arena_calloc(arena, out->n_pods, sizeof(*out->pod));
     out->object = sim_arena_calloc(arena, r.capacity, sizeof(*out->object));
     emit_nodes(&r, host->node, host->n_nodes);
     emit_nodes(&r, host->spare, n_pods != NULL ? host->n_spares : 0);
     for (uint32_t i = 0; i < host->n_classes; i++) {
         ha_render_emit(&r, host->storage_class[i].object);
+    }
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        if (ha_yaml_at(design->workload[i]->pod_template, "spec.affinity") != NULL) {
+            emit_namespaces(&r);
+            break;
+        }
     }
     render_pods(&r);
     ha_render_around(&r);
