@@ -12,14 +12,14 @@
 #include "models/lint/lint_nodes.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
+#include "models/lint/worst_placement.h"
 
 /* How many more nodes the pods need, so that enough of them outlive each node. */
 static uint32_t n_lacking(struct ha_lint *lint, const struct ha_workload *w)
 {
     const struct ha_lint_pods pods = ha_lint_look_at(lint, w);
-    const uint32_t spare = ha_lint_spare_pods(&pods);
     const uint32_t n_nodes = ha_seating_count(lint->seating, w, false).n_nodes;
-    const uint32_t enough = spare > 0 ? (w->replicas + spare - 1) / spare : 0;
+    const uint32_t enough = ha_lint_enough_domains(&pods);
 
     return !w->is_daemonset && w != lint->design->vcluster.coredns && n_nodes > 0 &&
                    enough > n_nodes && ha_lint_is_needed(lint, w)

@@ -185,8 +185,7 @@ bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key)
     const struct ha_yaml *terms = ha_yaml_at(pods->spec, HA_LINT_APART);
 
     for (uint32_t i = 0; i < ha_yaml_count(terms); i++) {
-        if (has_key(terms->item[i], key) &&
-            (pods->lint == NULL || is_meant_apart(pods, terms->item[i], i))) {
+        if (has_key(terms->item[i], key) && is_meant_apart(pods, terms->item[i], i)) {
             return true;
         }
     }

@@ -21,7 +21,7 @@ enum ha_lint_form {
 };
 
 struct ha_lint_pods {
-    const struct ha_lint *lint; /* may be NULL for ha_lint_is_apart and _is_spread */
+    const struct ha_lint *lint;
     const struct ha_workload *workload;
     const char *title;               /* "the control plane" */
     const struct ha_program *quorum; /* whose members run in these pods; or NULL */

@@ -547,32 +547,48 @@ static const char *between_workloads(struct sim_arena *arena,
         a->is_ordered_ready != b->is_ordered_ready) {
         return other_field(arena, a, first_key("podManagementPolicy"));
     }
-    return ha_misplaced_by_template(arena, running, a, b).words;
+    return ha_misplaced_by_template(arena, running, a, next, b).words;
 }
 
-const char *ha_migration_between(struct sim_arena *arena,
-                                 const struct ha_design *running,
-                                 const struct ha_design *next)
+static const char *between_control_planes(struct sim_arena *arena,
+                                          const struct ha_design *running,
+                                          const struct ha_design *next)
 {
-    const char *words = NULL;
-
     if (running->has_control_plane && next->has_control_plane &&
         running->vcluster.store != next->vcluster.store) {
         return other_store(arena, running->vcluster.store, next->vcluster.store);
     }
     const char *fixed = ha_changed_fixed_value(running, next);
 
-    if (fixed != NULL) {
-        return TEXT("vCluster does not support changing %s of an existing cluster.",
-                    fixed);
-    }
+    return fixed != NULL
+               ? TEXT("vCluster does not support changing %s of an existing cluster.",
+                      fixed)
+               : NULL;
+}
+
+const char *ha_migration_of_workload(struct sim_arena *arena,
+                                     const struct ha_design *running,
+                                     const struct ha_design *next,
+                                     const struct ha_workload *a,
+                                     const struct ha_workload *b)
+{
+    const char *words = between_control_planes(arena, running, next);
+
+    return words == NULL && strcmp(title_of(a), title_of(b)) == 0
+               ? between_workloads(arena, running, next, a, b)
+               : words;
+}
+
+const char *ha_migration_between(struct sim_arena *arena,
+                                 const struct ha_design *running,
+                                 const struct ha_design *next)
+{
+    const char *words = between_control_planes(arena, running, next);
+
     for (uint32_t i = 0; i < running->n_workloads; i++) {
         for (uint32_t k = 0; words == NULL && k < next->n_workloads; k++) {
-            const struct ha_workload *a = running->workload[i];
-
-            if (strcmp(title_of(a), title_of(next->workload[k])) == 0) {
-                words = between_workloads(arena, running, next, a, next->workload[k]);
-            }
+            words = ha_migration_of_workload(arena, running, next, running->workload[i],
+                                             next->workload[k]);
         }
     }
     return words == NULL && next->host.n_zones > running->host.n_zones

@@ -19,6 +19,13 @@ const char *ha_migration_between(struct sim_arena *arena,
                                  const struct ha_design *running,
                                  const struct ha_design *next);
 
+/* The same for one workload, which is `a` of the running design and becomes `b`. */
+const char *ha_migration_of_workload(struct sim_arena *arena,
+                                     const struct ha_design *running,
+                                     const struct ha_design *next,
+                                     const struct ha_workload *a,
+                                     const struct ha_workload *b);
+
 /* Sets `migration` and `migration_at` of a finding, for a patch of the running design.
  * The sentence on a licence is part of it. */
 void ha_migration_name(struct sim_arena *arena, const struct ha_design *running,

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/label_checks.h"
 #include "models/design/object_keys.h"
 #include "models/design/reading_words.h"
 #include "models/design/workload_pods.h"
@@ -346,23 +347,48 @@ struct ha_misplaced ha_misplaced_by_fix(struct sim_arena *arena,
     return found;
 }
 
+/* ---- the rules of another revision ---- */
+
+/* The hard rule by which the scheduler spreads the pods. Its skew is 0 without one. */
+static struct rule acting_rule(const struct ha_design *design,
+                               const struct ha_workload *w, bool by_node)
+{
+    const char *key = by_node ? HA_LINT_NODE_LABEL : HA_LINT_ZONE_LABEL;
+    struct rule rule = {SPREAD, by_node, 0};
+    struct ha_seating seating;
+
+    ha_seating_open(&seating, design);
+
+    const struct ha_kube_pod *pod = ha_seating_pod(&seating, w);
+
+    for (uint32_t i = 0; i < pod->n_spreads; i++) {
+        const struct ha_spread *spread = &pod->spread[i];
+
+        if (spread->is_hard && strcmp(ha_label_today(spread->topology_key), key) == 0 &&
+            !ha_selector_is_empty(&spread->selector) &&
+            ha_selector_matches(&spread->selector, &pod->meta.labels)) {
+            rule.skew = (uint32_t)spread->max_skew;
+        }
+    }
+    if (ha_seating_is_apart(&seating, w, !by_node)) {
+        rule = (struct rule){APART, by_node, 1};
+    }
+    ha_seating_release(&seating);
+    return rule;
+}
+
 struct ha_misplaced ha_misplaced_by_template(struct sim_arena *arena,
                                              const struct ha_design *design,
                                              const struct ha_workload *w,
-                                             const struct ha_workload *next)
+                                             const struct ha_design *next,
+                                             const struct ha_workload *next_w)
 {
-    static const char *const key[] = {HA_LINT_ZONE_LABEL, HA_LINT_NODE_LABEL};
-    const struct ha_lint_pods a = {.workload = w,
-                                   .spec = ha_yaml_get(w->pod_template, "spec")};
-    const struct ha_lint_pods b = {.workload = next,
-                                   .spec = ha_yaml_get(next->pod_template, "spec")};
     struct ha_misplaced found = {.n = 0};
 
-    for (size_t i = 0; found.words == NULL && i < 2; i++) {
-        if (ha_lint_is_spread(&b, key[i]) && !ha_lint_is_spread(&a, key[i])) {
-            const struct rule rule = {ha_lint_is_apart(&b, key[i]) ? APART : SPREAD,
-                                      i == 1, 1};
+    for (int i = 0; w->has_volume && found.words == NULL && i < 2; i++) {
+        const struct rule rule = acting_rule(next, next_w, i == 1);
 
+        if (rule.skew > 0 && acting_rule(design, w, rule.is_by_node).skew == 0) {
             found = judge((struct search){arena, design, w, rule, NULL});
         }
     }

@@ -21,11 +21,12 @@ struct ha_misplaced ha_misplaced_by_fix(struct sim_arena *arena,
                                         const struct ha_design *design,
                                         const struct ha_lint_finding *f);
 
-/* For the rules that the workload `next` has, and `w` of the design lacks. */
+/* For the rules that act on `next_w` of the design `next`, but not yet on `w`. */
 struct ha_misplaced ha_misplaced_by_template(struct sim_arena *arena,
                                              const struct ha_design *design,
                                              const struct ha_workload *w,
-                                             const struct ha_workload *next);
+                                             const struct ha_design *next,
+                                             const struct ha_workload *next_w);
 
 /* Do the volumes of a StatefulSet hold its pods in their zones, or on their nodes? */
 bool ha_volumes_hold_pods(const struct ha_design *design, const struct ha_workload *w,

@@ -45,6 +45,10 @@ bool ha_seating_keeps_apart(const struct ha_seating *seating,
                             const struct ha_workload *workload,
                             const struct ha_affinity_term *term);
 
+/* Does required anti-affinity give each pod a zone, or else a node, of its own? */
+bool ha_seating_is_apart(const struct ha_seating *seating,
+                         const struct ha_workload *workload, bool by_zone);
+
 /* The nodes that accept the pods of a workload. */
 struct ha_seats {
     uint32_t n_nodes, n_zones;

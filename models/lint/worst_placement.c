@@ -102,15 +102,8 @@ static uint32_t most_by_rules(const struct ha_lint_pods *pods, const char *key)
     if (!is_zone(key) && pod->n_ports > 0) {
         return 1; /* two pods cannot have one hostPort */
     }
-    for (uint32_t i = 0; i < pod->anti_affinity.n; i++) {
-        const struct ha_affinity_term *term = &pod->anti_affinity.item[i];
-
-        /* Pods in different racks, or whatever else the nodes are labelled with, are
-         * also on different nodes. */
-        if ((!is_zone(key) || is_zone(ha_label_today(term->topology_key))) &&
-            ha_seating_keeps_apart(pods->lint->seating, pods->workload, term)) {
-            return 1;
-        }
+    if (ha_seating_is_apart(pods->lint->seating, pods->workload, is_zone(key))) {
+        return 1;
     }
     for (uint32_t i = 0; i < pod->n_spreads; i++) {
         const struct ha_spread *spread = &pod->spread[i];
@@ -163,12 +156,17 @@ bool ha_lint_is_crowded(const struct ha_lint_pods *pods, const char *key)
     return ha_lint_crowding(pods, key) > ha_lint_spare_pods(pods);
 }
 
+uint32_t ha_lint_enough_domains(const struct ha_lint_pods *pods)
+{
+    const uint32_t spare = ha_lint_spare_pods(pods);
+
+    return spare > 0 ? (pods->workload->replicas + spare - 1) / spare : 0;
+}
+
 uint32_t ha_lint_min_domains(const struct ha_lint_pods *pods, const char *key)
 {
     const struct domains domains = domains_of(pods, key);
-    const uint32_t n = pods->workload->replicas;
-    const uint32_t spare = ha_lint_spare_pods(pods);
-    const uint32_t enough = spare > 0 ? least((n + spare - 1) / spare, domains.n) : 0;
+    const uint32_t enough = least(ha_lint_enough_domains(pods), domains.n);
 
     return enough > domains.n_now ? enough : 0;
 }

@@ -23,6 +23,10 @@ bool ha_lint_is_crowded(const struct ha_lint_pods *pods, const char *key);
 void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
                      const char *key);
 
+/* Returns the fewest zones or nodes of which the evenly spread pods can lose one; 0 if
+ * they can spare no pod. */
+uint32_t ha_lint_enough_domains(const struct ha_lint_pods *pods);
+
 /* Returns the minDomains that a constraint needs so that it also counts the zones or
  * nodes that an autoscaler has yet to add; 0 if it needs none. */
 uint32_t ha_lint_min_domains(const struct ha_lint_pods *pods, const char *key);

@@ -129,6 +129,27 @@ says() {
         all(.set[]; startswith("StatefulSet/"))' out
 }
 
+@test "a change to a hard rule needs a migration only if the rule acts" {
+    local zone=topology.kubernetes.io/zone
+
+    # spread APP: a hard spread that counts the pods with this label.
+    spread() {
+        store zonal | sed "s#^      containers:#      topologySpreadConstraints: [{maxSkew: 1, topologyKey: $zone, \
+            whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: $1}}}]\n&#"
+    }
+    store zonal >none.yaml
+    spread other >idle.yaml
+    spread kv >acting.yaml
+    while read -r old new expected; do
+        nines compare "$old.yaml" "$new.yaml" --fail-on worse --years 1 --method crude -j 1
+        [ "$(tr -s ' \n' ' ' <out | grep -c 'first check that its volumes')" = "$expected" ]
+    done <<'ROWS'
+none acting 1
+idle acting 1
+none idle 0
+ROWS
+}
+
 @test "pods with volumes are placed first, and one that a rule refuses names its volume" {
     local zone=topology.kubernetes.io/zone
     local rule="{maxSkew: 1, topologyKey: $zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: kv}}}"

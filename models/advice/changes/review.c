@@ -260,7 +260,6 @@ static const char *migration_of(struct ha_review *r, const struct ha_design *bef
                                 const struct ha_workload *a, struct ha_workload b)
 {
     static const char *const fixed[] = {"spec.selector", "spec.serviceName"};
-    struct ha_design next = *after;
 
     /* With another name or namespace, it is a new object that replaces the old one. */
     if (a->object != NULL && b.object != NULL && before->reading != NULL &&
@@ -273,9 +272,6 @@ static const char *migration_of(struct ha_review *r, const struct ha_design *bef
         b.volume_bytes = a->volume_bytes;
         b.has_volume = a->has_volume;
     }
-    next.workload[0] = &b;
-    next.n_workloads = 1;
-    next.host.n_zones = before->host.n_zones;
     for (size_t i = 0; i < sizeof(fixed) / sizeof(*fixed); i++) {
         const struct ha_changed_object *change = ha_change_of(&r->changed, b.object);
 
@@ -292,7 +288,7 @@ static const char *migration_of(struct ha_review *r, const struct ha_design *bef
             return ha_migration_of(r->arena, before, &f);
         }
     }
-    return ha_migration_between(r->arena, before, &next);
+    return ha_migration_of_workload(r->arena, before, after, a, &b);
 }
 
 /* The API server never accepted a workload whose selector is broken, so there is
