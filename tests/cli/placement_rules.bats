@@ -32,6 +32,14 @@ preferring() {
         $OWN, topologyKey: %s}," "$@")]"
 }
 
+web() {
+    echo "--- {apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop},
+        spec: {selector: {app: web}, ports: [{port: 80}]}}"
+    echo "--- {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: shop},
+        spec: {replicas: $1, selector: {matchLabels: {app: web}}, template:
+            {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}}}"
+}
+
 limit_range() {
     echo "--- {apiVersion: v1, kind: LimitRange, metadata: {name: all, namespace: ${2:-data}},
         spec: {limits: [{$1}]}}"
@@ -56,6 +64,18 @@ limit_range() {
 4 namespaces: [default]
 4 namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}
 4 matchLabelKeys: [statefulset.kubernetes.io/pod-name]
+ROWS
+}
+
+@test "a namespaceSelector sees the labels of a Namespace in the input" {
+    echo "{apiVersion: v1, kind: Namespace, metadata: {name: data, labels: {team: a}}}" | file space.yaml
+    while read -r expected label; do
+        etcd 3 "$(apart "topologyKey: $ZONE, $OWN, namespaceSelector: {matchLabels: {$label}}")" | file a.yaml
+        ends "$expected" "$t/a.yaml" -f "$t/space.yaml" --survive zone
+    done <<'ROWS'
+0 team: a
+0 kubernetes.io/metadata.name: data
+4 team: b
 ROWS
 }
 
@@ -164,4 +184,37 @@ ROWS
     nines lint "$t/a.yaml" --no-price --rules no-requests --set host.usage=80% --write
     out_has "No fix changes a file"
     err_has "the LimitRange's default.memory rejects"
+}
+
+@test "a LimitRange that rejects an unrelated workload is a warning, and keeps patches from it" {
+    web 2 | file web.yaml
+    { etcd 3 "" "resources: {limits: {cpu: 2}}" && limit_range 'type: Container, max: {cpu: 1}'; } | file a.yaml
+    nines lint "$t/web.yaml" -f "$t/a.yaml" --service web --no-price
+    expect_code 0
+    says "a LimitRange rejects new pods of kv"
+    nines place "$t/web.yaml" -f "$t/a.yaml" --service web
+    expect_code 0
+    ends 2 "$t/web.yaml" -f "$t/a.yaml" --service kv
+
+    host three a,b,c 3
+    nines lint "$t/web.yaml" -f "$t/a.yaml" -f "$t/three.yaml" --service web --no-price --rules shared-zone --write
+    err_has "rejects the pods of kv"
+    grep -q topologySpreadConstraints "$t/web.yaml"
+    refute grep topologySpreadConstraints "$t/a.yaml"
+}
+
+@test "a spread over the nodes leaves the pods of a drained node a place" {
+    while read -r n_nodes n_pods expected; do
+        host few a "$n_nodes"
+        web "$n_pods" | file a.yaml
+        nines lint "$t/a.yaml" -f "$t/few.yaml" --no-price --rules shared-node --write
+        grep -q DoNotSchedule "$t/a.yaml"
+        [ "$(grep -o 'minDomains: [0-9]*' "$t/a.yaml")" = "$expected" ]
+        nines lint "$t/a.yaml" -f "$t/few.yaml" --no-price --rules no-room --strict
+        expect_code 0
+    done <<'ROWS'
+4 10 minDomains: 2
+3 3 minDomains: 2
+2 3
+ROWS
 }
