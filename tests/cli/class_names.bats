@@ -27,7 +27,7 @@ with_class() {
 }
 
 @test "lint warns of a class by its name, but no patch rests on that" {
-    for pair in slow-hdd:slow-disk {local-path,openebs-lvm,openebs-lvmpv,lvms-vg1}:node-local-data; do
+    for pair in slow-hdd:slow-disk {local-path,openebs-lvm,openebs-lvmpv,lvms-vg1,csi-driver-lvm-striped}:node-local-data; do
         with_class "${pair%:*}" lint --no-price -o json
         out_has "\"${pair#*:}\""
         with_class "${pair%:*}" lint --no-price --fix --step "${pair#*:}"
