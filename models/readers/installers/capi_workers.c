@@ -195,7 +195,7 @@ int64_t ha_capi_add_workers(struct ha_draft *d, const struct ha_yaml *object)
     set_machine(d, pool, infra);
     add_machine_labels(d, pool, ha_yaml_at(object, "spec.template.metadata.labels"));
     register_nodes(d, pool, ha_capi_follow(d, ha_yaml_at(spec, "bootstrap.configRef")));
-    /* An AWSMachinePool limits its Auto Scaling group, with or without an autoscaler. */
+    /* An AWSMachinePool has limits of its own, with or without an autoscaler. */
     const int64_t group_least = ha_count_in(ha_yaml_text_at(infra, "spec.minSize"));
     const int64_t kept = group_least > least ? group_least : least;
 
