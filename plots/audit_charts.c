@@ -23,7 +23,7 @@ static bool lay_ranking(const void *subject, struct plot_chart *chart)
         const struct sim_estimate down_s = ha_row_downtime_s(a->ranked[n]);
         const enum ha_survives survives = ha_row_survives(a->ranked[n]);
 
-        level[n] = plot_level_of(down_s, a->ranked[n]->shape->cell.changeable_s);
+        level[n] = plot_level_of(down_s);
         row[n] = (struct plot_row){
             .name = ha_short(a->ranked[n]->title, 60),
             .text = plot_words("%s%s", ha_duration(down_s).s, stops[survives]),

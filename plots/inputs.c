@@ -78,21 +78,6 @@ static struct plot_row put_bar(struct plot_chart *chart, uint32_t i, const char 
         .is_bold = i == 0};
 }
 
-/* The range also covers outages that are not simulated. They make the range if they add
- * more to it than any one input, whose bars end at most_s. */
-static void say_finding(const struct ha_input_range *range, double most_s,
-                        struct plot_chart *chart)
-{
-    const struct sim_estimate all_s = range->downtime_s;
-    struct ha_name unknown = name_of(range->input[0].param);
-
-    if (range->beside != NULL && all_s.high - most_s > most_s - all_s.value) {
-        unknown = plot_words("%s", range->beside);
-    }
-    plot_headline(chart, "Real downtime may be %s to %s per year. Largest unknown: %s",
-                  ha_about(all_s.low, 2).s, ha_about(all_s.high, 2).s, unknown.s);
-}
-
 bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
 {
     const struct ha_finding *f = &d->advised->finding;
@@ -129,7 +114,7 @@ bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
 
     chart->has_finding =
         !d->decision->summary->recommended->is_bound; /* else it is noise */
-    say_finding(&range, most_s, chart);
+    plot_headline(chart, "How far the uncertain inputs move the %s of downtime per year", simulated.s);
     plot_subline(chart, plot_words("The first bar is the 90%% uncertainty range for "
                                    "%s. Each other bar varies one input.",
                                    plot_design_words(d, d->advised).s)

@@ -31,7 +31,6 @@
 #define CHART_INK        0x24292FU
 #define CHART_QUIET      0x5B6470U
 #define CHART_GOOD       0x0072B2U
-#define CHART_GOOD_INK   0x007A59U
 #define CHART_BAD        0xD55E00U
 #define CHART_BAD_INK    0xB34A00U /* dark enough for text */
 #define CHART_GREY       0xC3CAD2U /* what no design changes */

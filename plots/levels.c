@@ -5,20 +5,17 @@
 
 #define LEAST_S 1e-8 /* of downtime a year, at the end of any axis */
 
-struct plot_level plot_level_of(struct sim_estimate downtime_s,
-                                struct sim_estimate own_s)
+struct plot_level plot_level_of(struct sim_estimate downtime_s)
 {
     const double high_s = fmax(downtime_s.high, LEAST_S);
 
     if (!(downtime_s.value > 0)) {
-        return (struct plot_level){high_s, high_s, high_s, true, high_s};
+        return (struct plot_level){high_s, high_s, high_s, true};
     }
     /* A logarithmic axis has no 0: such an interval ends at a tenth of the value. */
     return (struct plot_level){.value_s = downtime_s.value,
                                .low_s = fmax(downtime_s.low, downtime_s.value / 10),
-                               .high_s = high_s,
-                               .own_s =
-                                   own_s.is_known ? own_s.value : downtime_s.value};
+                               .high_s = high_s};
 }
 
 struct ha_name plot_level_words(struct sim_estimate downtime_s)
@@ -54,15 +51,6 @@ void plot_levels_lay(struct plot_chart *chart, const struct plot_row *row,
                      const struct plot_level *level, uint32_t n,
                      const struct plot_axis *axis)
 {
-    bool has_shared = false;
-
-    for (uint32_t i = 0; i < n; i++) {
-        has_shared |= level[i].own_s < level[i].value_s;
-    }
-    if (has_shared && !axis->is_log) {
-        plot_key(chart, CHART_GOOD, "avoidable");
-        plot_key(chart, CHART_GREY, "common to all designs");
-    }
     chart->template = "levels";
     plot_rows_lay(chart, row, n, axis->is_log ? PLOT_TALL_AXIS_PX : PLOT_AXIS_PX);
     if (axis->is_log && chart->shape == PLOT_PHONE) {
@@ -71,13 +59,13 @@ void plot_levels_lay(struct plot_chart *chart, const struct plot_row *row,
     plot_axis_put(axis, chart, 'x');
     fprintf(chart->gp, "has_bars = %d\n", !axis->is_log);
     plot_block(chart, "levels",
-               "row downtime_s low_s high_s is_upper_limit changeable_s name text");
+               "row downtime_s low_s high_s is_upper_limit name text");
     for (uint32_t i = 0; i < n; i++) {
         const struct plot_level *l = &level[i];
 
         if (l->high_s > 0) {
-            fprintf(chart->dat, "%u %.9g %.9g %.9g %d %.9g", i + 1, l->value_s,
-                    l->low_s, l->high_s, l->is_limit, l->own_s);
+            fprintf(chart->dat, "%u %.9g %.9g %.9g %d", i + 1, l->value_s,
+                    l->low_s, l->high_s, l->is_limit);
             plot_field(chart->dat, row[i].name.s);
             plot_field(chart->dat, row[i].text.s);
             fputc('\n', chart->dat);

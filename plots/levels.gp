@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Downtime a year with its 95 % interval, one row for each design or value. A linear axis has
-# bars, whose grey part stops any design. A logarithmic axis has dots. Where no outage was
-# seen, a triangle marks the upper limit.
+# bars, and a logarithmic axis has dots. Where no outage was seen, a triangle
+# marks the upper limit.
 
 load "style.gp"
 eval x_axis
@@ -10,9 +10,7 @@ dot(x, is_limit) = !has_bars && is_limit == 0 ? x : NaN
 
 do for [form in forms] {
     eval open(form)
-    plot dat index "levels" using (bar($2, $5)):1:6:2:($1 - half):($1 + half) \
-             with boxxyerror linecolor rgb c_grey, \
-         "" index "levels" using (bar($2, $5)):1:(0):6:($1 - half):($1 + half) \
+    plot dat index "levels" using (bar($2, $5)):1:(0):2:($1 - half):($1 + half) \
              with boxxyerror linecolor rgb c_good, \
          "" index "levels" using 3:1:($4 - $3):(0) with vectors nohead linewidth 2 \
              linecolor rgb c_ink, \

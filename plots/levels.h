@@ -13,13 +13,10 @@
 struct plot_level {
     double value_s, low_s, high_s; /* all 0: the row has no answer */
     bool is_limit; /* no outage was seen: all three are the upper limit */
-    double
-        own_s; /* the part that the design can change; all of it, if that is unknown */
 };
 
 /* Returns a downtime a year in a form that a logarithmic axis can show. */
-struct plot_level plot_level_of(struct sim_estimate downtime_s,
-                                struct sim_estimate own_s);
+struct plot_level plot_level_of(struct sim_estimate downtime_s);
 
 /* Returns its text: "48.9 min (47.1-50.7)". */
 struct ha_name plot_level_words(struct sim_estimate downtime_s);
@@ -28,7 +25,7 @@ struct ha_name plot_level_words(struct sim_estimate downtime_s);
 struct plot_axis plot_levels_axis(const struct plot_level *level, uint32_t n,
                                   double year_s, bool is_of_nines);
 
-/* Lays out the key and the rows below the sublines, and writes the data. */
+/* Lays out the rows below the sublines, and writes the data. */
 void plot_levels_lay(struct plot_chart *chart, const struct plot_row *row,
                      const struct plot_level *level, uint32_t n,
                      const struct plot_axis *axis);

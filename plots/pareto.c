@@ -46,6 +46,24 @@ static bool is_before(const struct dot *a, const struct dot *b)
                : a->row->downtime_s.value < b->row->downtime_s.value;
 }
 
+/* Two alternatives share the noise of the current design in their savings, so their
+ * totals may tell them apart where their savings do not. */
+static bool is_better(const struct plot_designs *d, const struct ha_advice_row *row,
+                    const struct ha_advice_row *other)
+{
+    const struct sim_estimate own_s = plot_saved_s(d, row);
+    const struct sim_estimate other_s = plot_saved_s(d, other);
+
+    if (other == d->before) {
+        return row != other && own_s.is_known && own_s.low > 0;
+    }
+    if (row == d->before) {
+        return other_s.is_known && other_s.high < 0;
+    }
+    return (own_s.is_known && other_s.is_known && own_s.low > other_s.high) ||
+           row->downtime_s.high < other->downtime_s.low;
+}
+
 static double usd_of(const struct plot_designs *d, const struct picture *p,
                      const struct ha_advice_row *row)
 {
@@ -66,7 +84,7 @@ static void collect(const struct plot_designs *d, struct picture *p)
         const struct ha_advice_row *row = d->row[p->n];
         const struct dot dot = {.row = row,
                                 .level =
-                                    plot_level_of(row->downtime_s, row->downtime_s),
+                                    plot_level_of(row->downtime_s),
                                 .usd_month = usd_of(d, p, row)};
         uint32_t at = p->n;
 
@@ -77,7 +95,7 @@ static void collect(const struct plot_designs *d, struct picture *p)
         p->dot[at] = dot;
     }
     for (struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
-        dot->is_front = last == NULL || plot_is_better(d, dot->row, last);
+        dot->is_front = last == NULL || is_better(d, dot->row, last);
         last = dot->is_front ? dot->row : last;
         p->most_usd = fmax(1.08 * dot->usd_month, 1);
     }

@@ -40,44 +40,14 @@ static struct ha_name saved_words(struct sim_estimate saved_s)
                              : plot_words("no significant change");
 }
 
-/* A reader takes a design in the title for the advice. So the title names the
- * recommended design if that has a bar or is the baseline, and otherwise none. */
-static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
+static struct ha_name more_words(struct ha_more_cost more)
 {
-    const struct ha_name before = plot_design_words(d, d->before);
-    const struct sim_estimate saved_s = plot_saved_s(d, d->advised);
-    const bool has_prices = d->decision->has_prices;
-    double most_s = 0;
-
-    for (uint32_t i = 0; i < d->n; i++) {
-        const struct sim_estimate e = plot_saved_s(d, d->row[i]);
-
-        most_s = has_bar(d, d->row[i]) && e.low > 0 ? fmax(most_s, e.value) : most_s;
+    if (more.adds_site && more.usd_month == 0) {
+        return plot_words("needs %s", more.sites);
     }
-    const bool is_named = plot_is_recommended(d, d->advised) &&
-                          d->decision->summary->marked->row == d->advised;
-    const struct ha_name others =
-        most_s > 0
-            ? plot_words("The other designs save at most %s/yr", ha_about(most_s, 2).s)
-            : plot_words("No other design has significantly less downtime");
-
-    if (is_named && d->advised == d->before) {
-        plot_headline(chart, "Recommended: %s. %s", before.s, others.s);
-    } else if (is_named && has_bar(d, d->advised)) {
-        plot_headline(chart, "Recommended: %s (%s%s%s%s)",
-                      plot_decided(d, d->advised)->name, saved_words(saved_s).s,
-                      is_shown(saved_s) ? "/yr" : "", has_prices ? ", " : "",
-                      has_prices ? plot_more_words(d->decision, d->advised).s : "");
-    } else {
-        plot_headline(chart, "%s", others.s);
-    }
-    plot_designs_subline(d, chart,
-                         plot_words("Compared with the current design: %s, down %s/yr. "
-                                    "Lines are %.0f%% confidence intervals.",
-                                    plot_decided(d, d->before)->name,
-                                    plot_downtime_words(d->before).s,
-                                    100 * d->before->finding.result->confidence)
-                             .s);
+    return plot_words("%s%s%s", plot_price_words(more.usd_month, true).s,
+                      more.is_for_cluster ? " for the cluster" : "",
+                      more.adds_site ? plot_words(", and %s", more.sites).s : "");
 }
 
 /* Bars and their texts between two places. A phone has the texts in its rows. */
@@ -127,7 +97,7 @@ bool plot_chart_savings(const struct plot_designs *d, struct plot_chart *chart)
 
     for (uint32_t i = 0; i < d->n; i++) {
         const struct ha_advice_row *r = d->row[i];
-        const double more_usd = plot_more_usd(d->decision, r);
+        const struct ha_more_cost more = ha_more_cost(d->decision, d->before, r);
 
         if (!has_bar(d, r)) {
             continue;
@@ -136,8 +106,8 @@ bool plot_chart_savings(const struct plot_designs *d, struct plot_chart *chart)
         time.text[n] = saved_words(time.value[n]);
         time.color[n] = time.value[n].value > 0 ? CHART_GOOD : CHART_BAD;
         money.value[n] =
-            sim_estimate_exact(fabs(more_usd) < HA_LEAST_USD ? 0 : more_usd);
-        money.text[n] = plot_more_words(d->decision, r);
+            sim_estimate_exact(fabs(more.usd_month) < HA_LEAST_USD ? 0 : more.usd_month);
+        money.text[n] = more_words(more);
         money.color[n] = CHART_GREY;
         row[n] = plot_design_row(d, r);
         if (chart->shape == PLOT_PHONE) {
@@ -149,7 +119,14 @@ bool plot_chart_savings(const struct plot_designs *d, struct plot_chart *chart)
     if (d->decision->n_designs < 2 || n == 0 || !d->before->downtime_s.is_known) {
         return false;
     }
-    say_finding(d, chart);
+    plot_headline(chart, "What each design saves%s", has_prices ? ", and what it costs" : "");
+    plot_designs_subline(d, chart,
+                         plot_words("Compared with the current design: %s, down %s/yr. "
+                                    "Lines are %.0f%% confidence intervals.",
+                                    plot_decided(d, d->before)->name,
+                                    plot_downtime_words(d->before).s,
+                                    100 * d->before->finding.result->confidence)
+                             .s);
     chart->top += HEAD_PX;
     plot_rows_lay(chart, row, n, GAP_PX);
 

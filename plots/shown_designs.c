@@ -148,16 +148,6 @@ struct ha_name plot_design_words(const struct plot_designs *d,
     return is_list ? plot_words("“%s”", name.s) : name;
 }
 
-struct ha_name plot_design_against(const struct plot_designs *d,
-                                   const struct ha_advice_row *row,
-                                   const struct ha_advice_row *other)
-{
-    if (row != other && row->written == other->written) {
-        return plot_words("%s", row->is_fixed ? "with the fixes" : "without the fixes");
-    }
-    return plot_words("with %s", plot_design_words(d, row).s);
-}
-
 unsigned plot_verdict_color(const struct ha_advice_row *row)
 {
     return row->verdict == HA_SLO_MISSED ? CHART_BAD_INK : CHART_INK;
@@ -188,30 +178,6 @@ struct sim_estimate plot_saved_s(const struct plot_designs *d,
     return plot_decided(d, row)->saved_s;
 }
 
-/* Two alternatives share the noise of the current design in their savings, so their
- * totals may tell them apart where their savings do not. */
-bool plot_is_better(const struct plot_designs *d, const struct ha_advice_row *row,
-                    const struct ha_advice_row *other)
-{
-    const struct sim_estimate own_s = plot_saved_s(d, row);
-    const struct sim_estimate other_s = plot_saved_s(d, other);
-
-    if (other == d->before) {
-        return row != other && own_s.is_known && own_s.low > 0;
-    }
-    if (row == d->before) {
-        return other_s.is_known && other_s.high < 0;
-    }
-    return (own_s.is_known && other_s.is_known && own_s.low > other_s.high) ||
-           row->downtime_s.high < other->downtime_s.low;
-}
-
-bool plot_differ(const struct plot_designs *d, const struct ha_advice_row *a,
-                 const struct ha_advice_row *b)
-{
-    return plot_is_better(d, a, b) || plot_is_better(d, b, a);
-}
-
 struct ha_name plot_down_words(const struct ha_finding *finding)
 {
     const char *name = ha_focus(finding)->name;
@@ -233,22 +199,4 @@ struct ha_name plot_price_words(double usd_month, bool is_known)
     }
     return plot_words("%s/mo %s", ha_money(fabs(usd_month)).s,
                       usd_month > 0 ? "more" : "less");
-}
-
-double plot_more_usd(const struct ha_decision *d, const struct ha_advice_row *row)
-{
-    return ha_more_cost(d, d->summary->current->row, row).usd_month;
-}
-
-struct ha_name plot_more_words(const struct ha_decision *d,
-                               const struct ha_advice_row *row)
-{
-    const struct ha_more_cost more = ha_more_cost(d, d->summary->current->row, row);
-
-    if (more.adds_site && more.usd_month == 0) {
-        return plot_words("needs %s", more.sites);
-    }
-    return plot_words("%s%s%s", plot_price_words(more.usd_month, true).s,
-                      more.is_for_cluster ? " for the cluster" : "",
-                      more.adds_site ? plot_words(", and %s", more.sites).s : "");
 }

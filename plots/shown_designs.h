@@ -72,12 +72,6 @@ struct plot_row plot_design_row(const struct plot_designs *own,
 struct ha_name plot_design_words(const struct plot_designs *own,
                                  const struct ha_advice_row *row);
 
-/* Returns a row in contrast to another one: "with" or "without the fixes" for two
- * forms of one design, else "with 3 replicas". */
-struct ha_name plot_design_against(const struct plot_designs *own,
-                                   const struct ha_advice_row *row,
-                                   const struct ha_advice_row *other);
-
 /* Returns the colour for a text about a row: it shows whether the SLO is missed. */
 unsigned plot_verdict_color(const struct ha_advice_row *row);
 
@@ -93,14 +87,6 @@ struct ha_name plot_with_verdict(const struct plot_designs *own,
 struct sim_estimate plot_saved_s(const struct plot_designs *own,
                                  const struct ha_advice_row *row);
 
-/* Has a row significantly less downtime than another, by the decision's figures? */
-bool plot_is_better(const struct plot_designs *own, const struct ha_advice_row *row,
-                    const struct ha_advice_row *other);
-
-/* Is either row better than the other? */
-bool plot_differ(const struct plot_designs *d, const struct ha_advice_row *a,
-                 const struct ha_advice_row *b);
-
 /* Returns what downtime means for a design: "API unreachable", "db down". */
 struct ha_name plot_down_words(const struct ha_finding *finding);
 
@@ -109,11 +95,5 @@ struct ha_text plot_downtime_words(const struct ha_advice_row *row);
 
 /* Returns a change of the price: "$28/mo more", "free" or "price unknown". */
 struct ha_name plot_price_words(double usd_month, bool is_known);
-
-/* Return what a row costs more than the current design: for the whole cluster if their
- * hosts differ, as on the first screen. */
-double plot_more_usd(const struct ha_decision *d, const struct ha_advice_row *row);
-struct ha_name plot_more_words(const struct ha_decision *d,
-                               const struct ha_advice_row *row);
 
 #endif

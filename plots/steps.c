@@ -14,7 +14,6 @@
 
 struct fall {
     uint32_t n, n_steps, n_choices;
-    double choice_s; /* the most that a choice is shown to save */
     struct plot_row row[MOST_BARS];
     struct bar {
         double from_s, to_s;
@@ -143,42 +142,18 @@ static void add_choices(struct fall *f, const struct ha_decision *d)
                 (struct bar){fmax(end_s - step->saved_s.value, 0), end_s,
                              CHOICE_COLOR});
             f->n_choices++;
-            if (ha_step_gains(step, HA_SMALL_FRAC)) {
-                f->choice_s = fmax(f->choice_s, step->saved_s.value);
-            }
         }
     }
 }
 
-static void say_finding(const struct fall *f, const struct plot_designs *d,
-                        struct plot_chart *chart)
+/* The summary shows a single step, and steps that only tolerate a failure may save no
+ * time worth drawing. */
+static bool has_finding(const struct fall *f, const struct plot_designs *d)
 {
-    const struct ha_text before = plot_downtime_words(d->before);
-    const double saved_s = plot_saved_s(d, d->advised).value;
-    /* A step that only tolerates a failure may save no time worth naming. */
-    const bool is_felt = plot_differ(d, d->advised, d->before) &&
-                         fabs(saved_s) >= HA_SMALL_FRAC * d->before->downtime_s.value;
+    const struct sim_estimate saved_s = plot_saved_s(d, d->advised);
 
-    chart->has_finding = f->n_steps > 1 && is_felt; /* the summary shows one step */
-    if (f->n_steps > 0 && is_felt) {
-        plot_headline(chart, "%s steps %s %s %s the %s of downtime per year",
-                      d->decision->premises.assumption == NULL ? "The recommended"
-                                                               : "These",
-                      saved_s >= 0 ? "save" : "add", ha_about(fabs(saved_s), 2).s,
-                      saved_s >= 0 ? "of" : "to", before.s);
-    } else if (f->choice_s > 0) {
-        plot_headline(
-            chart,
-            "A step that is left to you saves up to %s of the %s of downtime per year",
-            ha_change_time(f->choice_s, d->decision->path.level_s.value).s, before.s);
-    } else if (f->n_steps > 0) {
-        plot_headline(
-            chart, "The steps do not significantly change the %s of downtime per year",
-            before.s);
-    } else {
-        plot_headline(chart, "Downtime is %s/yr, and no step saves much of it",
-                      before.s);
-    }
+    return f->n_steps > 1 && saved_s.is_known && (saved_s.low > 0 || saved_s.high < 0) &&
+           fabs(saved_s.value) >= HA_SMALL_FRAC * d->before->downtime_s.value;
 }
 
 bool plot_chart_steps(const struct plot_designs *own, struct plot_chart *chart)
@@ -201,9 +176,10 @@ bool plot_chart_steps(const struct plot_designs *own, struct plot_chart *chart)
                   own->advised);
     }
     add_choices(&f, d);
-    say_finding(&f, own, chart);
-    plot_subline(chart,
-                 "Downtime per year. Each step is measured after those above it.");
+    chart->has_finding = has_finding(&f, own);
+    plot_headline(chart, "What each step changes in the %s of downtime per year",
+                  plot_downtime_words(own->before).s);
+    plot_subline(chart, "Each step is measured after those above it.");
     plot_block(chart, "bars", "row from_s to_s colour step text");
     for (uint32_t i = 0; i < f.n; i++) {
         f.bar[i].from_s = fmax(f.bar[i].from_s, 0);

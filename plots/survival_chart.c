@@ -46,27 +46,6 @@ static struct ha_stops stops_of(const struct ha_advice_row *row, enum column k)
     return (k == ZONE ? &s->any_zone : &s->loss[k])->service[s->request.service];
 }
 
-static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
-{
-    const struct ha_stops zone = stops_of(d->advised, ZONE);
-    const struct ha_name design = plot_design_words(d, d->advised);
-
-    if (plot_doubt(d, d->advised, HA_LOSE_ZONES) != NULL) {
-        plot_headline(chart, "With %s, a zone outage may take the service down",
-                      design.s);
-    } else if (zone.stops_syncing) {
-        plot_headline(chart, "With %s, a zone outage can stop syncing", design.s);
-    } else if (zone.n_down > 0) {
-        plot_headline(chart, "With %s, a zone outage takes the service down %s",
-                      design.s,
-                      zone.n_down == zone.n ? "every time" : ha_stops_risk(&zone).s);
-    } else {
-        plot_headline(
-            chart, "With %s, the service tolerates %sany zone outage", design.s,
-            stops_of(d->advised, NODE).n_down == 0 ? "a single node failure and " : "");
-    }
-}
-
 /* ---- cells ---- */
 
 struct cell {
@@ -168,7 +147,7 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
         has_regions |= ha_has_several_regions(d->row[i]->finding.target);
     }
     chart->has_finding = true;
-    say_finding(d, chart);
+    plot_headline(chart, "What each failure does to %s", d->decision->summary->subject);
     plot_designs_subline(
         d, chart,
         plot_words("Columns are what fails. Times are medians; a risk is the "

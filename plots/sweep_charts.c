@@ -71,8 +71,7 @@ struct plot_level plot_cell_level(const struct ha_cell *cell)
     if (cell->state < HA_CELL_DONE || !cell->unavailability.is_known) {
         return (struct plot_level){.value_s = 0};
     }
-    return plot_level_of(ha_scaled(cell->unavailability, cell->year_s),
-                         cell->changeable_s);
+    return plot_level_of(ha_scaled(cell->unavailability, cell->year_s));
 }
 
 const char *plot_cell_verdict(const struct ha_sweep *sweep, const struct ha_cell *cell)

@@ -3,7 +3,7 @@
  * Where the pods are: zones as columns, nodes as boxes, pods by role. What the user has
  * now stands beside the advised design. A zone whose loss stops the judged service is
  * orange. The placement is the one that models/drills/survival.h chooses. The picture
- * says only what happens in that placement, and the title speaks of all.
+ * says only what happens in that placement; the chart `survival` speaks of all.
  *
  * Roles come from the design's workloads and programs, whatever they run.
  */
@@ -32,7 +32,6 @@
 struct panel {
     const struct ha_advice_row *row;
     struct plot_placement placement;
-    bool is_in_doubt; /* the drills pass, but the verdict does not trust them */
     uint32_t n_zones; /* shown */
     uint32_t zone[MOST_ZONES];
     struct ha_name note;             /* what is not shown; may be "" */
@@ -154,45 +153,6 @@ static void choose_zones(struct panel *panel, double width_px)
         "%s%s",
         n < n_zones ? plot_words("%u of %u zones are shown. ", n, n_zones).s : "",
         n_pending > 0 ? plot_words("Pods without a node: %u.", n_pending).s : "");
-}
-
-/* How often is left to the chart `survival`, so that the fact has one figure. */
-static const char *exposed_words(const struct panel *panel)
-{
-    const struct ha_survival *s = &panel->row->survival;
-
-    return s->n_exposed == 0 && !panel->is_in_doubt ? "no zone holds"
-           : s->n_exposed == s->n_placements        ? "one zone always holds"
-                                                    : "one zone may hold";
-}
-
-static void say_finding(const struct plot_designs *d, const struct panel *panel,
-                        uint32_t n, struct plot_chart *chart)
-{
-    const struct ha_advice_row *first = panel[0].row;
-    const struct ha_advice_row *advised = panel[n - 1].row;
-    const char *before = exposed_words(&panel[0]);
-    const char *after = exposed_words(&panel[n - 1]);
-
-    if (first->survival.n_exposed == 0 && panel[0].is_in_doubt &&
-        advised->survival.n_exposed ==
-            0) { /* no panel shows a zone with too many pods */
-        const struct ha_name then =
-            plot_words("; %s, it is", plot_design_against(d, advised, first).s);
-
-        plot_headline(
-            chart,
-            "With %s, the spread over the zones that is shown here is not assured%s",
-            plot_design_words(d, first).s, panel[n - 1].is_in_doubt ? "" : then.s);
-    } else if (strcmp(before, after) != 0) {
-        plot_headline(chart,
-                      "With %s, %s enough pods to cause an outage; %s, %s that many",
-                      plot_design_words(d, first).s, before,
-                      plot_design_against(d, advised, first).s, after);
-    } else {
-        plot_headline(chart, "With %s, %s enough pods to cause an outage",
-                      plot_design_words(d, advised).s, after);
-    }
 }
 
 /* The zones are those of the first region of a kind: Regions. */
@@ -363,7 +323,6 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
         if (row[i]->survival.any_zone.service[0].n > 0) {
             panel[n] = (struct panel){
                 .row = row[i],
-                .is_in_doubt = plot_doubt(d, row[i], HA_LOSE_ZONES) != NULL,
                 .placement = {.design = &row[i]->finding.target->design,
                               .n_losses = row[i]->survival.n_losses,
                               .pods = &row[i]->survival.shown}};
@@ -382,19 +341,12 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
             host->n_zones > panel[0].placement.design->host.n_zones;
     }
     chart->has_finding = !has_doubles(&panel[0].placement.design->host);
-    say_finding(d, panel, n, chart);
+    plot_headline(chart, "One way in which the pods may be placed");
     for (uint32_t i = 0; i < roles.n; i++) {
         has_quorum |= roles.role[i]->quorum != NULL;
     }
-    plot_subline(
-        chart,
-        plot_words(
-            "One simulated placement of the pods%s. Boxes are nodes.%s",
-            panel[0].row->survival.n_exposed + panel[n - 1].row->survival.n_exposed > 0
-                ? ", with such a zone"
-                : "",
-            has_quorum ? " Pods with an outline form the quorum." : "")
-            .s);
+    plot_subline(chart, plot_words("Another placement may tolerate more or less. Boxes are nodes.%s",
+                                   has_quorum ? " Pods with an outline form the quorum." : "").s);
     for (uint32_t i = 0; i < roles.n && i < MOST_KEYS; i++) {
         plot_key(chart, roles.role[i]->color, roles.role[i]->title.s);
     }

@@ -33,11 +33,11 @@ static struct ha_name title_words(const struct plot_designs *d,
             slo->text, name.s, met, periods->plural);
     }
     if (d->before->verdict == HA_SLO_MISSED && d->advised->verdict != HA_SLO_MISSED) {
-        return plot_words("SLO %s%% is %s with %s, but %s %s", slo->text,
+        return plot_words("SLO %s%% is %s with %s, but %s with %s", slo->text,
                           plot_verdict_words(d->before),
                           plot_design_words(d, d->before).s,
                           plot_verdict_words(d->advised),
-                          plot_design_against(d, d->advised, d->before).s);
+                          name.s);
     }
     return plot_words("SLO %s%% is %s with %s: the error budget holds in %s of %s",
                       slo->text, plot_verdict_words(d->advised), name.s, met,

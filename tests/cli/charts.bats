@@ -198,8 +198,7 @@ ET.parse(sys.argv[1])' "$BATS_TEST_TMPDIR/odd/downtime.svg"
             { sum += $3 } END { exit !(sum > 0.98 * total && sum < 1.02 * total) }'
 }
 
-@test "a design shows what it can change, and which inputs are worth finding out" {
-    block "$guide/downtime.dat" levels | awk '!($6 > 0 && $6 < $2) { exit 1 }'
+@test "a design shows which inputs are worth finding out" {
     # the first bar is the widest, and each holds the simulated value
     base=$(sed -n 's/^base = //p' "$guide/inputs.gp")
     block "$guide/inputs.dat" inputs | awk -v base="$base" '

@@ -112,12 +112,8 @@ def check_failover(advice):
         f"{titled} for: {title('failover')}"
 
 
-def check_inputs(_):
-    said, bars = title("inputs"), block("inputs", "inputs")
-    low, high = times(said)[:2]
-    assert is_rounded(low, bars[0]["least_s"]) and is_rounded(high, bars[0]["most_s"]), said
-    named = [bar for bar in bars if said.split("unknown: ")[1] in bar["input"]]
-    assert named and float(named[0]["most_s"]) > high / 3, f"no long bar for: {said}"
+def check_inputs(advice):
+    check_total("inputs", advice)
 
 
 def check_steps(advice):
@@ -131,7 +127,6 @@ def check_steps(advice):
 
 
 def check_savings(advice):
-    said = title("savings")
     bars = [bar for bar in block("savings", "bars") if bar["kind"] == "saved_s"]
     rows = {row["title"]: row["downtime_min_per_year"] for row in advice["summary"]["rows"]}
     now = advice["start"]["downtime_min_per_year"]
@@ -140,14 +135,6 @@ def check_savings(advice):
         assert now["low"] - own["high"] <= float(bar["value"]) / 60 <= now["high"] - own["low"], bar
         assert own["high"] >= now["low"] or bar["text"].startswith("saves"), bar
         assert own["low"] <= now["high"] or bar["text"].startswith("adds"), bar
-    marked = [bar["text"] for bar in bars if bar["design"].endswith("(recommended)")]
-    saving = [times(bar["text"])[0] for bar in bars if bar["text"].startswith("saves")]
-    if marked:
-        assert marked[0] in said, f"{marked} for: {said}"
-    else:
-        assert times(said) == sorted(saving)[-1:], f"{saving} for: {said}"
-    if "do not differ" in title("downtime"):
-        assert not any(map(times, marked or [bar["text"] for bar in bars])), "downtime disagrees"
 
 
 def check_total(chart, advice):
@@ -167,20 +154,6 @@ def check_ladder(_):
     assert all(n in labels("ladder") for n in re.findall(r"[\d.]+ nines", title("ladder")))
 
 
-def check_zone_claim(chart, advice, claim):
-    for row in advice["summary"]["rows"]:
-        if row["recommended"] and re.search(claim, title(chart)):
-            assert row["if_a_zone_fails"]["stays_up"], f"{row['title']} for: {title(chart)}"
-
-
-def check_survival(advice):
-    check_zone_claim("survival", advice, r"tolerates.* any zone outage")
-
-
-def check_topology(advice):
-    check_zone_claim("topology", advice, "no zone holds|, it is$")
-
-
 def check_designs(program, rng, files):
     answer, pages = ask(program, "compare", *files, "--precision", "10%",
                         "--replicas", rng.choice(["1,3", "3,5", "3,5,7"]),
@@ -193,7 +166,7 @@ def check_designs(program, rng, files):
            for row in advice["summary"]["rows"]):
         assert pages[1] == "years" and re.search("not met|No design meets", title("years"))
     for rule in (check_causes, check_inputs, check_steps, check_savings, check_downtime,
-                 check_pareto, check_ladder, check_survival, check_topology, check_failover):
+                 check_pareto, check_ladder, check_failover):
         if (CHARTS / f"{rule.__name__.removeprefix('check_')}.svg").exists():
             rule(advice)
 

@@ -37,7 +37,7 @@ title() {
         .downtime_min_per_year.estimate' "$demo.json")
     awk -v ratio="$ratio" '$6 == "downtime" { px[++rows] = $3 }
         END { exit !(rows >= 3 && (px[1] / px[2] - ratio)^2 < 1e-4) }' "$demo/summary.dat"
-    refute grep 'common\|avoidable' "$demo"/{summary,causes}.dat
+    refute grep 'common\|avoidable' "$demo"/{summary,causes,downtime}.dat
 }
 
 @test "the members of a row with a risk stand in the unlucky zones, and those with fixes apart" {

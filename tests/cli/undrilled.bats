@@ -154,8 +154,7 @@ load small_designs
     host six a,b,c 2
     nines compare "$t/kv.yaml" -f "$t/six.yaml" --replicas 1,3 "${quick[@]}" --charts "$t/c"
     [ "$(grep -c '"not assured"' "$t/c/survival.dat")" = 1 ]
-    grep -F 'With 3 replicas + fixes, the service tolerates' "$t/c/survival.svg"
-    grep -F 'is not assured; with the fixes, it is</desc>' "$t/c/topology.svg"
+    grep -F 'Another placement may tolerate more or less' "$t/c/topology.dat"
     [ "$(grep -c '"if it fails: stays up"' "$t/c/topology.dat")" = 6 ] # in the placements shown
     [[ $err != *topology* ]]
 }
@@ -166,8 +165,6 @@ load small_designs
     nines report "$t/today.yaml" --service web "${quick[@]}" --charts "$t/c" -O "$t/r.html"
     grep -F '"at risk"' "$t/c/survival.dat"
     refute grep -F '"stays up"' "$t/c/survival.dat"
-    grep -F 'shown here is not assured' "$t/c/topology.svg"
-    refute grep -F 'the service tolerates' "$t/r.html"
 }
 
 @test "the zones of volumes that exist are no luck" {
@@ -388,7 +385,7 @@ ingress() {
         statefulSet: {highAvailability: {replicas: 3}}}"
     nines compare "$t/values.yaml" --replicas 3,5 --survive zone --precision 20% -j 1 --charts "$t/charts"
     says "spread the control plane over the zones"
-    grep -q 'The steps do not significantly change' "$t/charts/steps.svg" # it saves no time
+    grep -q 'spread.*"about the same' "$t/charts/steps.dat" # it saves no time
     host nine a,b,c 3
     nines run "$t/values.yaml" -f "$t/nine.yaml" --survive zone --precision 20% -j 1
     says "Spread the control plane over the zones"
