@@ -5,7 +5,9 @@
  * the SVG to dark pages. The files stay in the directory, so that readers can change a
  * chart and draw it again. All paths in them are relative.
  *
- * The deck runs the scripts of its charts once more, into a single PDF.
+ * Starting gnuplot and loading its fonts take a third of a slide's time, so one process
+ * draws all slides. The deck then runs the scripts of its pages once more, into a single
+ * PDF.
  */
 #include "plots/chart_files.h"
 
@@ -162,6 +164,17 @@ static char *lay_out(struct plot_chart *chart, plot_chart_fill fill,
     return is_filled ? variables : NULL;
 }
 
+static void remove_pictures(const char *dir, const char *name)
+{
+    static const char *const end[] = {".svg", ".png", ".pdf"};
+    char path[PATH_MAX];
+
+    for (size_t i = 0; i < sizeof(end) / sizeof(*end); i++) {
+        join(path, dir, name, end[i]);
+        unlink(path);
+    }
+}
+
 static int write_sources(struct plot_chart *chart, plot_chart_fill fill,
                          const void *subject, const char *dir, struct sim_err *err)
 {
@@ -181,6 +194,7 @@ static int write_sources(struct plot_chart *chart, plot_chart_fill fill,
         ha_file_discard(&dat);
         return 0;
     }
+    remove_pictures(dir, chart->name);
     rc = ha_file_commit(&dat, err);
     rc = rc == 0 ? write_script(dir, "style", "style", "", err) : rc;
     rc = rc == 0 ? write_script(dir, chart->name, chart->template, variables, err) : rc;
@@ -203,8 +217,11 @@ static size_t find_last(const char *bytes, size_t n, const char *word)
 
 /* Checks that a PNG or PDF has its last mark. The date of a PDF becomes spaces, so that
  * equal charts are equal files. */
-static int finish(const char *path, const char *mark, struct sim_err *err)
+static int finish(const char *dir, const char *name, const char *end_of_name, const char *mark, struct sim_err *err)
 {
+    char path[PATH_MAX];
+
+    join(path, dir, name, end_of_name);
     FILE *file = fopen(path, "r+b");
     char tail[TAIL_BYTES];
     bool is_whole = false;
@@ -231,44 +248,60 @@ static int finish(const char *path, const char *mark, struct sim_err *err)
 
 /* Since version 1.18, cairo compresses a PDF's date, so that `finish` cannot find it.
  * The variable turns compression off. No other thread runs while charts are drawn. */
-static int run_script(const char *name, const char *dir, struct sim_err *err)
+static int run_scripts(const struct plot_script *script, uint32_t n, const char *dir,
+                       struct sim_err *err)
 {
-    const struct ha_name script = plot_words("%s.gp", name);
-    const char *const argv[] = {"gnuplot", "-d", script.s, NULL};
+    struct ha_name file[PLOT_MOST_SLIDES];
+    const char *argv[3 * PLOT_MOST_SLIDES + 3] = {"gnuplot", "-d"};
 
+    SIM_CHECK(n <= PLOT_MOST_SLIDES);
+    for (uint32_t i = 0, k = 2; i < n; i++) {
+        file[i] = plot_words("%s.gp", script[i].name);
+        argv[k++] = file[i].s;
+        argv[k++] = "-e";
+        argv[k++] = "reset session";
+    }
     setenv("CAIRO_DEBUG_PDF", "1", 0);
     return plot_process_run(argv, dir, PLOT_PROCESS_LIMIT_S, err);
 }
 
-static int draw_pictures(const struct plot_chart *chart, const char *dir,
-                         struct sim_err *err)
+static int draw_pictures(const struct plot_script *script, uint32_t n,
+                         enum plot_shape shape, const char *dir, struct sim_err *err)
 {
-    static const char *const end[] = {".svg", ".png", ".pdf"};
-    char path[3][PATH_MAX];
+    int rc = run_scripts(script, n, dir, err);
 
-    for (int i = 0; i < 3; i++) {
-        join(path[i], dir, chart->name, end[i]);
-        unlink(path[i]);
-    }
-    int rc = run_script(chart->name, dir, err);
+    for (const struct plot_script *s = script; s < script + n; s++) {
+        char svg[PATH_MAX];
 
-    if (chart->shape == PLOT_SLIDE) {
-        rc = rc == 0 ? finish(path[1], "IEND", err) : rc;
-        rc = rc == 0 ? finish(path[2], "%%EOF", err) : rc;
-    }
-    rc = rc == 0 ? plot_svg_adapt(path[0], chart->headline, err) : rc;
-    for (int i = 0; rc != 0 && i < 3; i++) {
-        unlink(path[i]);
+        if (shape == PLOT_SLIDE) {
+            rc = rc == 0 ? finish(dir, s->name, ".png", "IEND", err) : rc;
+            rc = rc == 0 ? finish(dir, s->name, ".pdf", "%%EOF", err) : rc;
+        }
+        join(svg, dir, s->name, ".svg");
+        rc = rc == 0 ? plot_svg_adapt(svg, s->headline, err) : rc;
+        if (rc != 0) {
+            remove_pictures(dir, s->name);
+        }
     }
     return rc;
+}
+
+static struct plot_script script_of(const struct plot_chart *chart)
+{
+    struct plot_script script = {.name = chart->name};
+
+    memcpy(script.headline, chart->headline, sizeof(script.headline));
+    return script;
 }
 
 int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
                     const char *dir, struct sim_err *err)
 {
     const int rc = write_sources(chart, fill, subject, dir, err);
+    const struct plot_script script = script_of(chart);
 
-    return rc == 0 && chart->headline[0] != '\0' ? draw_pictures(chart, dir, err) : rc;
+    return rc == 0 && chart->headline[0] != '\0'
+               ? draw_pictures(&script, 1, chart->shape, dir, err) : rc;
 }
 
 /* ---- the deck ---- */
@@ -276,14 +309,18 @@ int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *
 int plot_slide_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
                     struct plot_deck *deck, struct sim_err *err)
 {
-    const int rc = plot_chart_draw(chart, fill, subject, deck->dir, err);
-    const bool is_first = deck->n_pages == 0 && chart->headline[0] != '\0';
+    const int rc = write_sources(chart, fill, subject, deck->dir, err);
 
-    if (rc == 0 && (is_first || chart->has_finding)) {
+    if (rc != 0 || chart->headline[0] == '\0') {
+        return rc;
+    }
+    SIM_CHECK(deck->n_slides < PLOT_MOST_SLIDES);
+    deck->slide[deck->n_slides++] = script_of(chart);
+    if (!chart->is_backup && (deck->n_pages == 0 || chart->has_finding)) {
         SIM_CHECK(deck->n_pages < PLOT_MOST_PAGES);
         deck->page[deck->n_pages++] = chart->name;
     }
-    return rc;
+    return 0;
 }
 
 struct ha_name plot_deck_pages(const struct plot_deck *deck, const char *separator)
@@ -305,10 +342,11 @@ int plot_deck_write(const struct plot_deck *deck, struct sim_err *err)
     SIM_CHECK(deck->n_pages > 0);
     join(path, deck->dir, "slides", ".pdf");
     unlink(path);
-    int rc = write_script(deck->dir, "slides", "slides", pages.s, err);
+    int rc = draw_pictures(deck->slide, deck->n_slides, PLOT_SLIDE, deck->dir, err);
 
-    rc = rc == 0 ? run_script("slides", deck->dir, err) : rc;
-    rc = rc == 0 ? finish(path, "%%EOF", err) : rc;
+    rc = rc == 0 ? write_script(deck->dir, "slides", "slides", pages.s, err) : rc;
+    rc = rc == 0 ? run_scripts(&(struct plot_script){.name = "slides"}, 1, deck->dir, err) : rc;
+    rc = rc == 0 ? finish(deck->dir, "slides", ".pdf", "%%EOF", err) : rc;
     if (rc != 0) {
         unlink(path);
     }

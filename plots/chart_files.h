@@ -12,34 +12,42 @@ int plot_charts_prepare(const char *dir, struct sim_err *err);
 /* Lays out a chart about a subject. Returns false when there is nothing to draw. */
 typedef bool (*plot_chart_fill)(const void *subject, struct plot_chart *chart);
 
-/* Draws a chart whose name, shape and method are set: a slide as SVG, PNG and PDF,
- * other shapes as SVG. When `fill` returns false, nothing is written and the headline
- * stays empty. Errors: SIM_ERR_TOOL (gnuplot is missing or failed), SIM_ERR_IO. No
- * half-written picture remains. */
+/* Draws a chart for a page or a phone, whose name and shape are set, as SVG. When `fill`
+ * returns false, nothing is written and the headline stays empty. Errors: SIM_ERR_TOOL
+ * (gnuplot is missing or failed), SIM_ERR_IO. No half-written picture remains. */
 int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
                     const char *dir, struct sim_err *err);
 
 /* ---- the deck ---- */
 
-#define PLOT_MOST_PAGES 16 /* six with pictures, and the pages of `changes` */
+#define PLOT_MOST_PAGES  16 /* six with pictures, and the pages of `changes` */
+#define PLOT_MOST_SLIDES 32 /* these, and the backup charts */
+
+/* A chart whose data and script are written, and which waits for its pictures. */
+struct plot_script {
+    const char *name;
+    char headline[PLOT_HEADLINE_BYTES];
+};
 
 /* A directory of charts, and those of them that make up its slides.pdf. */
 struct plot_deck {
     const char *dir;
-    uint32_t n_pages;
+    uint32_t n_slides, n_pages;
+    struct plot_script slide[PLOT_MOST_SLIDES];
     const char *page[PLOT_MOST_PAGES]; /* names of charts */
 };
 
-/* As plot_chart_draw. A chart with a finding also becomes the next page. The first
- * chart is the answer, so it needs no finding. */
+/* Writes the data and the script of a slide, unless `fill` returns false. A chart with
+ * a finding also becomes the next page, unless it is a backup. The first chart is the
+ * answer, so it needs no finding. Errors: SIM_ERR_IO. */
 int plot_slide_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
                     struct plot_deck *deck, struct sim_err *err);
 
 /* Returns the names of the pages as a list. */
 struct ha_name plot_deck_pages(const struct plot_deck *deck, const char *separator);
 
-/* Writes slides.pdf and its script. The deck must have a page. Errors: as
- * plot_chart_draw; no half-written deck remains. */
+/* Draws each slide as SVG, PNG and PDF, and writes slides.pdf and its script. The deck
+ * must have a page. Errors: as plot_chart_draw; no half-written deck remains. */
 int plot_deck_write(const struct plot_deck *deck, struct sim_err *err);
 
 #endif

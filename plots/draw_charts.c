@@ -54,12 +54,10 @@ int plot_charts_draw(const struct ha_decision *decision, const struct plot_lead 
 
     subject.designs.lead = lead;
     for (size_t i = 0; rc == 0 && i < N_KINDS; i++) {
-        struct plot_chart chart = {.name = kinds[i].name, .shape = PLOT_SLIDE};
+        struct plot_chart chart = {.name = kinds[i].name, .is_backup = kinds[i].is_backup};
 
         subject.kind = &kinds[i];
-        rc = kinds[i].is_backup
-                 ? plot_chart_draw(&chart, fill, &subject, deck->dir, err)
-                 : plot_slide_draw(&chart, fill, &subject, deck, err);
+        rc = plot_slide_draw(&chart, fill, &subject, deck, err);
     }
     return rc == 0 ? plot_design_changes_draw(decision, lead != NULL, deck, err) : rc;
 }
@@ -87,49 +85,44 @@ struct page_chart {
     const void *subject;
 };
 
-static int draw_shape(const struct page_chart *what, struct plot_chart *chart,
-                      const char *dir, struct sim_err *err)
-{
-    chart->name = what->name;
-    return plot_chart_draw(chart, what->fill, what->subject, dir, err);
-}
-
 static int draw_both(const struct page_chart *what, const char *dir,
                      struct sim_arena *arena, struct plot_picture *out,
                      struct sim_err *err)
 {
     const char *path = sim_arena_printf(arena, "%s/%s.svg", dir, what->name);
-    struct plot_chart page = {.shape = PLOT_PAGE};
-    int rc = draw_shape(what, &page, dir, err);
+    struct plot_chart page = {.name = what->name, .shape = PLOT_PAGE};
+    struct plot_chart phone = {.name = what->name, .shape = PLOT_PHONE};
+    int rc = plot_chart_draw(&page, what->fill, what->subject, dir, err);
 
     if (rc != 0 || !page.has_finding) {
         return rc;
     }
     out->title = sim_arena_strdup(arena, page.headline);
     rc = read_svg(path, arena, &out->wide, err);
-    rc = rc == 0 ? draw_shape(what, &(struct plot_chart){.shape = PLOT_PHONE}, dir, err)
-                 : rc;
+    rc = rc == 0 ? plot_chart_draw(&phone, what->fill, what->subject, dir, err) : rc;
     rc = rc == 0 ? read_svg(path, arena, &out->narrow, err) : rc;
     out->has_finding = rc == 0;
     return rc;
 }
 
-static int draw_for_page(const struct page_chart *what, struct sim_arena *arena,
-                         struct plot_picture *out, struct sim_err *err)
+int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subject,
+                     struct sim_arena *arena, struct plot_picture *out,
+                     struct sim_err *err)
 {
     static const char *const end[] = {"svg", "gp", "dat"};
     const char *tmp = getenv("TMPDIR");
     char *dir = sim_arena_printf(arena, "%s/nines-XXXXXX",
                                  tmp != NULL && tmp[0] != '\0' ? tmp : "/tmp");
 
+    *out = (struct plot_picture){.has_finding = false};
     if (mkdtemp(dir) == NULL) {
         return sim_err_set(err, SIM_ERR_IO, "cannot make a directory %s: %s", dir,
                            strerror(errno));
     }
-    const int rc = draw_both(what, dir, arena, out, err);
+    const int rc = draw_both(&(struct page_chart){name, layout, subject}, dir, arena, out, err);
 
     for (size_t i = 0; i < sizeof(end) / sizeof(end[0]); i++) {
-        unlink(sim_arena_printf(arena, "%s/%s.%s", dir, what->name, end[i]));
+        unlink(sim_arena_printf(arena, "%s/%s.%s", dir, name, end[i]));
     }
     unlink(sim_arena_printf(arena, "%s/style.gp", dir));
     rmdir(dir);
@@ -154,12 +147,4 @@ int plot_chart_svg(const struct ha_decision *decision, const char *name,
                                     &kinds[k]};
 
     return plot_subject_svg(name, fill, &subject, arena, out, err);
-}
-
-int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subject,
-                     struct sim_arena *arena, struct plot_picture *out,
-                     struct sim_err *err)
-{
-    *out = (struct plot_picture){.has_finding = false};
-    return draw_for_page(&(struct page_chart){name, layout, subject}, arena, out, err);
 }

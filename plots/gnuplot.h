@@ -7,7 +7,7 @@
 
 #include "sim/err.h"
 
-/* Gnuplot takes about half a second for a chart. */
+/* Gnuplot takes about a second for a deck. */
 #define PLOT_PROCESS_LIMIT_S 60.0
 
 /*

@@ -49,6 +49,7 @@ enum plot_shape {
 };
 
 #define PLOT_MOST_LINES 8
+#define PLOT_HEADLINE_BYTES 600
 
 /* A text that is broken into lines. */
 struct plot_lines {
@@ -62,8 +63,9 @@ struct plot_chart {
     const char *template; /* plots/TEMPLATE.gp; the name, unless a chart changes it */
     enum plot_shape shape;
     char method[320];   /* The foot of a slide that does not call plot_foot. */
-    char headline[600]; /* the finding */
+    char headline[PLOT_HEADLINE_BYTES]; /* the finding */
     bool has_finding;   /* false: the deck and the report leave it out */
+    bool is_backup; /* true: the deck leaves it out, even with a finding */
     int width, height;
     double margin;         /* to the left and the right of all texts */
     int text_px, small_px; /* the font sizes of names and figures, and of notes */

@@ -51,7 +51,7 @@ int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck
     struct ha_capacity_request deciding =
         ha_capacity_scaled(&d->focus->variant->request, d->deciding->n_tenants);
     struct plot_chart capacity = {.name = "capacity"};
-    struct plot_chart pods = {.name = "fleet"};
+    struct plot_chart pods = {.name = "fleet", .is_backup = true};
     struct plot_chart headroom = {.name = "headroom"};
     struct ha_fleet fleet;
     struct plot_fleet placed = {.fleet = &fleet, .seed = deciding.study->seed};
@@ -76,7 +76,7 @@ int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck
     rc = rc == 0 ? plot_slide_draw(&headroom, plot_headroom_fill, d, deck, err) : rc;
     rc = rc == 0 ? draw_changes(d, &fleet.arena, deck, err) : rc;
     rc =
-        rc == 0 ? plot_chart_draw(&pods, plot_fleet_fill, &placed, deck->dir, err) : rc;
+        rc == 0 ? plot_slide_draw(&pods, plot_fleet_fill, &placed, deck, err) : rc;
     cli_signals_release();
     ha_fleet_release(&fleet);
     return rc;
