@@ -11,13 +11,19 @@
 #include "models/infra/cause_words.h"
 #include "plots/shown_designs.h"
 
-static struct ha_name label_of(const char *cause)
+static bool is_etcd_quota(const struct ha_design *design, const char *cause)
+{
+    return cause != NULL && ha_cause_mode(cause) == HA_FM_STORE_FULL &&
+           design->vcluster.store != NULL && design->vcluster.store->is_etcd;
+}
+
+static struct ha_name label_of(const struct ha_design *design, const char *cause)
 {
     struct ha_name label =
         ha_short(cause != NULL ? ha_cause_plural(cause) : "all others", 60);
 
     label.s[0] = (char)toupper((unsigned char)label.s[0]);
-    return label;
+    return is_etcd_quota(design, cause) ? plot_words("etcd's quota exceeded") : label;
 }
 
 /* A cause that the user has named has no plural. */
@@ -36,7 +42,9 @@ static void put_title(const struct plot_designs *d, const struct ha_main_causes 
 
     plot_title(
         chart,
-        plot_words("%s %s %s of the %s of %s a year", label_of(cause).s,
+        plot_words("%s %s %s of the %s of %s a year",
+                   is_etcd_quota(design, cause) ? "Overruns of etcd's quota"
+                                                : label_of(design, cause).s,
                    is_plural ? "cause" : "causes", is_all ? amount : part.s, total.s,
                    ha_loss_words(design))
             .s,
@@ -65,7 +73,7 @@ bool plot_chart_causes(const struct plot_designs *d, struct plot_chart *chart)
     plot_block(chart, "parts", "row from_s downtime_s colour cause");
     for (uint32_t i = 0; i < causes.n; i++) {
         row[i] = (struct plot_row){
-            .name = label_of(causes.name[i]),
+            .name = label_of(&d->advised->finding.target->design, causes.name[i]),
             .text = plot_words("%s", ha_about(causes.downtime_s[i], 2).s),
             .end_frac = causes.downtime_s[i] / most_s};
         plot_row_part(chart, i, 0, causes.downtime_s[i], CHART_GOOD,

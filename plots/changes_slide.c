@@ -3,7 +3,7 @@
  * The text of this slide never shrinks. A page takes the items that fit its height and
  * its number of words, and leaves the others to the next page. If the panel does not
  * fit below the table, all of it moves. The spare height is then shared among the
- * items, and a page with much of it gets larger text. Only the first page has the foot.
+ * items, and a page with much of it gets larger text and begins lower. Only the first page has the foot.
  */
 #include "plots/changes_slide.h"
 
@@ -96,7 +96,7 @@ static double texts_px(const struct plot_chart *chart, const struct page *page,
     return put_texts(&trial, page, c, 0);
 }
 
-/* Chooses the items of a page, which has at least one. Returns the gap between them. */
+/* Chooses the items of a page, which has at least one. Returns the spare height of each. */
 static double choose_items(const struct plot_chart *chart, const struct page *page,
                            uint32_t n_words)
 {
@@ -120,7 +120,7 @@ static double choose_items(const struct plot_chart *chart, const struct page *pa
             gap_px = spare_px / n;
         }
     }
-    return fmin(fmax(gap_px, 0), MOST_GAP_PX);
+    return fmax(gap_px, 0);
 }
 
 /* Places the rows from c on, and returns the first item that is no row. */
@@ -194,10 +194,12 @@ static bool fill(const void *subject, struct plot_chart *chart)
                              plot_count_words(all->heading[1]);
     double gap_px = choose_items(chart, page, n_words);
 
-    if (gap_px == MOST_GAP_PX) {
+    if (gap_px >= MOST_GAP_PX) {
         chart->text_px = ROOMY_TEXT_PX;
         gap_px = choose_items(chart, page, n_words);
     }
+    chart->top += fdim(gap_px, MOST_GAP_PX) * (*page->end - page->first) / 3;
+    gap_px = fmin(gap_px, MOST_GAP_PX);
     const struct plot_change *line = put_rows(chart, page, gap_px);
 
     if (line < all->item + *page->end) {

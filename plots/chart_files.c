@@ -217,7 +217,8 @@ static size_t find_last(const char *bytes, size_t n, const char *word)
 
 /* Checks that a PNG or PDF has its last mark. The date of a PDF becomes spaces, so that
  * equal charts are equal files. */
-static int finish(const char *dir, const char *name, const char *end_of_name, const char *mark, struct sim_err *err)
+static int finish(const char *dir, const char *name, const char *end_of_name,
+                  const char *mark, struct sim_err *err)
 {
     char path[PATH_MAX];
 
@@ -301,7 +302,8 @@ int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *
     const struct plot_script script = script_of(chart);
 
     return rc == 0 && chart->headline[0] != '\0'
-               ? draw_pictures(&script, 1, chart->shape, dir, err) : rc;
+               ? draw_pictures(&script, 1, chart->shape, dir, err)
+               : rc;
 }
 
 /* ---- the deck ---- */
@@ -345,7 +347,9 @@ int plot_deck_write(const struct plot_deck *deck, struct sim_err *err)
     int rc = draw_pictures(deck->slide, deck->n_slides, PLOT_SLIDE, deck->dir, err);
 
     rc = rc == 0 ? write_script(deck->dir, "slides", "slides", pages.s, err) : rc;
-    rc = rc == 0 ? run_scripts(&(struct plot_script){.name = "slides"}, 1, deck->dir, err) : rc;
+    rc = rc == 0
+             ? run_scripts(&(struct plot_script){.name = "slides"}, 1, deck->dir, err)
+             : rc;
     rc = rc == 0 ? finish(deck->dir, "slides", ".pdf", "%%EOF", err) : rc;
     if (rc != 0) {
         unlink(path);

@@ -3,6 +3,7 @@
  * forms. The doubts of the screen's head are warnings here. */
 #include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
+#include "models/advice/words/slide_words.h"
 #include "plots/changes_slide.h"
 #include "plots/draw_charts.h"
 
@@ -22,16 +23,13 @@ static void add_facts(struct plot_changes *changes, const struct ha_facts *facts
 static const char *title_words(struct sim_arena *arena, const struct ha_summary *s,
                                uint32_t n_steps)
 {
-    static const char *const count[] = {"Two", "Three", "Four", "Five", "Six", "Seven"};
+    static const char *const count[] = {
+        "These changes are", "One change is",    "Two changes are", "Three changes are",
+        "Four changes are",  "Five changes are", "Six changes are"};
+    const bool is_counted =
+        n_steps <= s->n_fixes + 1 && n_steps < sizeof(count) / sizeof(*count);
 
-    if (n_steps < 2) {
-        return "One step leads to the recommended design";
-    }
-    return sim_arena_printf(arena, "%s steps lead to the recommended design",
-                            n_steps <= s->n_fixes + 1 &&
-                                    n_steps - 2 < sizeof(count) / sizeof(*count)
-                                ? count[n_steps - 2]
-                                : "These");
+    return sim_arena_printf(arena, "%s recommended", count[is_counted ? n_steps : 0]);
 }
 
 int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
@@ -58,7 +56,8 @@ int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
     /* The screen has no step for a change of design that is the only change. */
     if (s->n_changes == 0 && d->recommends &&
         s->recommended->row->written != s->current->row->written) {
-        plot_changes_add(&changes, (struct plot_change){.text = s->headline});
+        plot_changes_add(
+            &changes, (struct plot_change){NULL, s->headline, ha_switch_words(d, s)});
     }
     changes.title = title_words(&arena, s, changes.n);
     add_facts(&changes, &facts, HA_LABEL_MIGRATION);

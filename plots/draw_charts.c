@@ -54,7 +54,8 @@ int plot_charts_draw(const struct ha_decision *decision, const struct plot_lead 
 
     subject.designs.lead = lead;
     for (size_t i = 0; rc == 0 && i < N_KINDS; i++) {
-        struct plot_chart chart = {.name = kinds[i].name, .is_backup = kinds[i].is_backup};
+        struct plot_chart chart = {.name = kinds[i].name,
+                                   .is_backup = kinds[i].is_backup};
 
         subject.kind = &kinds[i];
         rc = plot_slide_draw(&chart, fill, &subject, deck, err);
@@ -119,7 +120,8 @@ int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subje
         return sim_err_set(err, SIM_ERR_IO, "cannot make a directory %s: %s", dir,
                            strerror(errno));
     }
-    const int rc = draw_both(&(struct page_chart){name, layout, subject}, dir, arena, out, err);
+    const int rc =
+        draw_both(&(struct page_chart){name, layout, subject}, dir, arena, out, err);
 
     for (size_t i = 0; i < sizeof(end) / sizeof(end[0]); i++) {
         unlink(sim_arena_printf(arena, "%s/%s.%s", dir, name, end[i]));

@@ -108,6 +108,14 @@ static struct ha_name pause_words(const struct plot_designs *d,
                             : words;
 }
 
+/* Does the service pause because another pod must take over from a leader? */
+static bool loses_leader(const struct ha_advice_row *row)
+{
+    const struct ha_figure *pause = &row->outcomes.of[HA_OUTCOME_SERVICE_PAUSE];
+
+    return pause->is_failover && pause->is_leader;
+}
+
 /* The title has the service's pause, and then its partial failure or else the pause of
  * the controllers. */
 static void put_title(const struct plot_designs *d, struct plot_chart *chart)
@@ -115,6 +123,9 @@ static void put_title(const struct plot_designs *d, struct plot_chart *chart)
     const struct ha_figure *pause = &d->advised->outcomes.of[HA_OUTCOME_SERVICE_PAUSE];
     const bool has_restart =
         d->advised->failover->wait[HA_OUTCOME_SERVICE_PAUSE].has_restart;
+    const bool has_leader =
+        loses_leader(d->advised) &&
+        (!differs(d, HA_OUTCOME_SERVICE_PAUSE) || loses_leader(d->before));
     struct ha_name more = {""};
 
     if (ha_has_partial_failure(pause)) {
@@ -124,16 +135,13 @@ static void put_title(const struct plot_designs *d, struct plot_chart *chart)
     } else if (pause_s(d->advised, HA_OUTCOME_CONTROL_PAUSE) > 0) {
         more = plot_words(", and %s", pause_words(d, HA_OUTCOME_CONTROL_PAUSE).s);
     }
-    plot_title(
-        chart,
-        plot_words("If %s node fails, %s%s",
-                   pause->is_failover && pause->is_leader ? "a leader's" : "the worst",
-                   pause_words(d, HA_OUTCOME_SERVICE_PAUSE).s, more.s)
-            .s,
-        has_restart ? "These times hold if the node restarts." : NULL);
-    plot_foot(chart, plot_words("Median times %s, each for the node that matters most.",
-                                plot_advised_words(d))
-                         .s);
+    plot_title(chart,
+               plot_words("If %s node fails, %s%s",
+                          has_leader ? "a leader's" : "the worst",
+                          pause_words(d, HA_OUTCOME_SERVICE_PAUSE).s, more.s)
+                   .s,
+               has_restart ? "These times hold if the node restarts." : NULL);
+    plot_foot(chart, "Median times, each for the node that matters most.");
 }
 
 /* ---- the bars ---- */
@@ -147,10 +155,12 @@ static struct plot_row row_of(const struct plot_designs *d, const struct bar *ba
 
     return (struct plot_row){
         .name = plot_words("%s", name_of(bar->row, bar->kind).title.s),
-        .text = last_s > 0 ? plot_words("%s %s",
-                                        ha_has_partial_failure(pause) ? "up to" : verb,
-                                        ha_pause_text(last_s).s)
-                           : plot_words("no pause"),
+        .text = last_s > 0
+                    ? plot_words("%s %s",
+                                 ha_has_partial_failure(pause) ? "some fail for up to"
+                                                               : verb,
+                                 ha_pause_text(last_s).s)
+                    : plot_words("no pause"),
         .is_bold = bar->tag != NULL && bar->row == d->advised,
         .tag = bar->tag,
         .end_frac = fmax(plot_axis_part(axis, drawn_s(last_s)), 1e-3)};

@@ -114,7 +114,9 @@ bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
 
     chart->has_finding =
         !d->decision->summary->recommended->is_bound; /* else it is noise */
-    plot_headline(chart, "How far the uncertain inputs move the %s of downtime per year", simulated.s);
+    plot_headline(chart,
+                  "How far the uncertain inputs move the %s of downtime per year",
+                  simulated.s);
     plot_subline(chart, plot_words("The first bar is the 90%% uncertainty range for "
                                    "%s. Each other bar varies one input.",
                                    plot_design_words(d, d->advised).s)

@@ -14,8 +14,7 @@ bool plot_chart_ladder(const struct plot_designs *d, struct plot_chart *chart)
     const double year_s = d->advised->finding.result->year_s;
     struct plot_row row[PLOT_MOST_DESIGNS];
     struct plot_level level[PLOT_MOST_DESIGNS] = {{0}};
-    const struct plot_level own =
-        plot_level_of(d->advised->downtime_s);
+    const struct plot_level own = plot_level_of(d->advised->downtime_s);
 
     for (uint32_t i = 0; i < d->n; i++) {
         level[i] = plot_level_of(d->row[i]->downtime_s);

@@ -48,7 +48,7 @@ enum plot_shape {
     PLOT_PHONE  /* names above the bars, and texts below them */
 };
 
-#define PLOT_MOST_LINES 8
+#define PLOT_MOST_LINES     8
 #define PLOT_HEADLINE_BYTES 600
 
 /* A text that is broken into lines. */
@@ -62,10 +62,10 @@ struct plot_chart {
     const char *name;     /* "causes": causes.svg, causes.gp ... */
     const char *template; /* plots/TEMPLATE.gp; the name, unless a chart changes it */
     enum plot_shape shape;
-    char method[320];   /* The foot of a slide that does not call plot_foot. */
+    char method[320]; /* The foot of a slide that does not call plot_foot. */
     char headline[PLOT_HEADLINE_BYTES]; /* the finding */
-    bool has_finding;   /* false: the deck and the report leave it out */
-    bool is_backup; /* true: the deck leaves it out, even with a finding */
+    bool has_finding; /* false: the deck and the report leave it out */
+    bool is_backup;   /* true: the deck leaves it out, even with a finding */
     int width, height;
     double margin;         /* to the left and the right of all texts */
     int text_px, small_px; /* the font sizes of names and figures, and of notes */

@@ -58,14 +58,13 @@ void plot_levels_lay(struct plot_chart *chart, const struct plot_row *row,
     }
     plot_axis_put(axis, chart, 'x');
     fprintf(chart->gp, "has_bars = %d\n", !axis->is_log);
-    plot_block(chart, "levels",
-               "row downtime_s low_s high_s is_upper_limit name text");
+    plot_block(chart, "levels", "row downtime_s low_s high_s is_upper_limit name text");
     for (uint32_t i = 0; i < n; i++) {
         const struct plot_level *l = &level[i];
 
         if (l->high_s > 0) {
-            fprintf(chart->dat, "%u %.9g %.9g %.9g %d", i + 1, l->value_s,
-                    l->low_s, l->high_s, l->is_limit);
+            fprintf(chart->dat, "%u %.9g %.9g %.9g %d", i + 1, l->value_s, l->low_s,
+                    l->high_s, l->is_limit);
             plot_field(chart->dat, row[i].name.s);
             plot_field(chart->dat, row[i].text.s);
             fputc('\n', chart->dat);

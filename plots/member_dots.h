@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The picture of a quorum in a row of `summary`: a box for each zone, and a dot for
  * each member. If every row has one zone, the boxes are nodes. A box is orange if its
- * failure takes the service down. */
+ * failure takes the quorum down. */
 #ifndef PLOT_MEMBER_DOTS_H
 #define PLOT_MEMBER_DOTS_H
 

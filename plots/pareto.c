@@ -49,7 +49,7 @@ static bool is_before(const struct dot *a, const struct dot *b)
 /* Two alternatives share the noise of the current design in their savings, so their
  * totals may tell them apart where their savings do not. */
 static bool is_better(const struct plot_designs *d, const struct ha_advice_row *row,
-                    const struct ha_advice_row *other)
+                      const struct ha_advice_row *other)
 {
     const struct sim_estimate own_s = plot_saved_s(d, row);
     const struct sim_estimate other_s = plot_saved_s(d, other);
@@ -83,8 +83,7 @@ static void collect(const struct plot_designs *d, struct picture *p)
     for (; p->n < d->n; p->n++) {
         const struct ha_advice_row *row = d->row[p->n];
         const struct dot dot = {.row = row,
-                                .level =
-                                    plot_level_of(row->downtime_s),
+                                .level = plot_level_of(row->downtime_s),
                                 .usd_month = usd_of(d, p, row)};
         uint32_t at = p->n;
 

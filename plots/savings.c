@@ -6,7 +6,7 @@
  */
 #include <math.h>
 
-#include "models/advice/words/decision_summary.h"
+#include "models/advice/words/decision_words.h"
 #include "plots/shown_designs.h"
 
 #define HEAD_PX  22 /* titles of the halves */
@@ -105,8 +105,8 @@ bool plot_chart_savings(const struct plot_designs *d, struct plot_chart *chart)
         time.value[n] = plot_saved_s(d, r);
         time.text[n] = saved_words(time.value[n]);
         time.color[n] = time.value[n].value > 0 ? CHART_GOOD : CHART_BAD;
-        money.value[n] =
-            sim_estimate_exact(fabs(more.usd_month) < HA_LEAST_USD ? 0 : more.usd_month);
+        money.value[n] = sim_estimate_exact(
+            fabs(more.usd_month) < HA_LEAST_USD ? 0 : more.usd_month);
         money.text[n] = more_words(more);
         money.color[n] = CHART_GREY;
         row[n] = plot_design_row(d, r);
@@ -119,7 +119,8 @@ bool plot_chart_savings(const struct plot_designs *d, struct plot_chart *chart)
     if (d->decision->n_designs < 2 || n == 0 || !d->before->downtime_s.is_known) {
         return false;
     }
-    plot_headline(chart, "What each design saves%s", has_prices ? ", and what it costs" : "");
+    plot_headline(chart, "What each design saves%s",
+                  has_prices ? ", and what it costs" : "");
     plot_designs_subline(d, chart,
                          plot_words("Compared with the current design: %s, down %s/yr. "
                                     "Lines are %.0f%% confidence intervals.",

@@ -152,7 +152,8 @@ static bool has_finding(const struct fall *f, const struct plot_designs *d)
 {
     const struct sim_estimate saved_s = plot_saved_s(d, d->advised);
 
-    return f->n_steps > 1 && saved_s.is_known && (saved_s.low > 0 || saved_s.high < 0) &&
+    return f->n_steps > 1 && saved_s.is_known &&
+           (saved_s.low > 0 || saved_s.high < 0) &&
            fabs(saved_s.value) >= HA_SMALL_FRAC * d->before->downtime_s.value;
 }
 

@@ -321,11 +321,11 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
 
     for (uint32_t i = look_alike(d, d->before, d->advised); i < 2; i++) {
         if (row[i]->survival.any_zone.service[0].n > 0) {
-            panel[n] = (struct panel){
-                .row = row[i],
-                .placement = {.design = &row[i]->finding.target->design,
-                              .n_losses = row[i]->survival.n_losses,
-                              .pods = &row[i]->survival.shown}};
+            panel[n] =
+                (struct panel){.row = row[i],
+                               .placement = {.design = &row[i]->finding.target->design,
+                                             .n_losses = row[i]->survival.n_losses,
+                                             .pods = &row[i]->survival.shown}};
             panel[n].regions = row[i]->regions;
             find_roles(&panel[n++].placement, &roles);
         }
@@ -345,8 +345,11 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
     for (uint32_t i = 0; i < roles.n; i++) {
         has_quorum |= roles.role[i]->quorum != NULL;
     }
-    plot_subline(chart, plot_words("Another placement may tolerate more or less. Boxes are nodes.%s",
-                                   has_quorum ? " Pods with an outline form the quorum." : "").s);
+    plot_subline(
+        chart,
+        plot_words("Another placement may tolerate more or less. Boxes are nodes.%s",
+                   has_quorum ? " Pods with an outline form the quorum." : "")
+            .s);
     for (uint32_t i = 0; i < roles.n && i < MOST_KEYS; i++) {
         plot_key(chart, roles.role[i]->color, roles.role[i]->title.s);
     }

@@ -36,8 +36,7 @@ static struct ha_name title_words(const struct plot_designs *d,
         return plot_words("SLO %s%% is %s with %s, but %s with %s", slo->text,
                           plot_verdict_words(d->before),
                           plot_design_words(d, d->before).s,
-                          plot_verdict_words(d->advised),
-                          name.s);
+                          plot_verdict_words(d->advised), name.s);
     }
     return plot_words("SLO %s%% is %s with %s: the error budget holds in %s of %s",
                       slo->text, plot_verdict_words(d->advised), name.s, met,

@@ -75,8 +75,7 @@ int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck
     rc = plot_slide_draw(&capacity, plot_capacity_fill, d, deck, err);
     rc = rc == 0 ? plot_slide_draw(&headroom, plot_headroom_fill, d, deck, err) : rc;
     rc = rc == 0 ? draw_changes(d, &fleet.arena, deck, err) : rc;
-    rc =
-        rc == 0 ? plot_slide_draw(&pods, plot_fleet_fill, &placed, deck, err) : rc;
+    rc = rc == 0 ? plot_slide_draw(&pods, plot_fleet_fill, &placed, deck, err) : rc;
     cli_signals_release();
     ha_fleet_release(&fleet);
     return rc;

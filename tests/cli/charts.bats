@@ -125,7 +125,7 @@ EOF
         exit !($2 == 0 && word[2] == "min," && ($3 / 60 - word[1])^2 <= 0.25) }'
     # savings: each design against the present one, as the totals have it
     read -r before one < <(block "$guide/downtime.dat" levels |
-        awk '$7 == "3_replicas" { a = $2 } $7 ~ /^1_replica/ { b = $2 } END { print a, b }')
+        awk '$6 == "3_replicas" { a = $2 } $6 ~ /^1_replica/ { b = $2 } END { print a, b }')
     block "$guide/savings.dat" bars | awk -v saved="$before" -v one="$one" '$9 ~ /^1_replica/ {
         n += $7 == "saved_s" && ($8 - saved + one)^2 < 1 && $3 < $2 && $10 ~ /^adds/
         n += $7 == "more_usd" && $8 < 0 && $3 < $2 && $10 ~ /less$/ } END { exit n != 2 }'

@@ -130,9 +130,12 @@ def check_figures(text, *trees):
 
 
 def check_members(row, places):
-    """A row's dots are its members, and a zone is orange exactly if the row has that risk."""
+    """A row's dots are its members. A box is orange only if it holds more than the row may lose,
+    and a zone is orange exactly if the row has that risk."""
     kinds = [box["kind"] for box in places if box["name"] == row["title"]]
     assert kinds.count("member") in (0, row["quorum"]["members"]), f"{kinds} for {row['title']}"
+    for place in " ".join(kinds).split("fatal-place")[1:]:
+        assert place.split("place")[0].count("member") > row["quorum"]["may_lose"], kinds
     if kinds.count("member") > 0 and "by zone" in words_of_summary():
         assert ("fatal-place" in kinds) == (row["if_a_zone_fails"]["down_share"] > 0), row["title"]
 

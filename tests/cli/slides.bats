@@ -49,6 +49,29 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
     [[ $(awk '$6 ~ /place|member/ { print $6 }' "$t/c/summary.dat" | xargs) == *"fatal-place member member"* ]]
 }
 
+@test "a zone risk that comes from the API servers is not drawn as one of etcd's members" {
+    file values.yaml <<<'controlPlane: {statefulSet: {highAvailability: {replicas: 2},
+          scheduling: {topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule,
+            topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: vcluster}}}]}},
+        backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3},
+          scheduling: {topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule,
+            topologyKey: topology.kubernetes.io/zone,
+            labelSelector: {matchLabels: {app: vcluster-etcd}}}]}}}}}}'
+    nines run "$t/values.yaml" --precision 30% --charts "$t/c" -o json
+    jq -e '.advice.summary.rows[0].if_a_zone_fails.down_share > 0' <<<"$out"
+    [ "$(grep -c ' member ' "$t/c/summary.dat")" = 3 ] # those of the row with the fixes
+    refute grep fatal-place "$t/c/summary.dat"
+}
+
+@test "the first slide has a doubt about the whole answer, and a single replica has no leader" {
+    file values.yaml <<<'experimental: {docker: {nodes: [{name: one}]}}'
+    nines compare "$t/values.yaml" --replicas 1,3 --precision 30% --charts "$t/c"
+    pdftotext "$t/c/summary.pdf" - | grep 'is for the Docker driver'
+    grep '<desc>If the worst node fails, the API pauses for 1.* s (now ' "$t/c/failover.svg"
+    grep -F "\"etcd's quota exceeded\"" "$t/c/causes.dat"
+    grep '"With the fixes, downtime falls to ' "$t/c/changes.dat"
+}
+
 @test "a sound design has no slide of changes, and many caveats continue on another page" {
     nines run configs/designs/guide-corrected.yaml --years 2 --method biased --charts "$t/a"
     err_has "slides.pdf (summary, causes, failover)"

@@ -55,6 +55,7 @@ title() {
 @test "the last slide has each step of the screen, without its place, and the migration" {
     texts "$demo/changes.dat" | grep -x 'Add the missing labelSelector to etcd'
     texts "$demo/changes.dat" | grep -x Migration
+    texts "$demo/changes.dat" | tr '\n' ' ' | grep 'Assumptions: .*fast-ssd is a zonal SSD' # a minor one
     refute grep 'guide.yaml\|Migration' "$demo/summary.dat"
     refute grep 'guide.yaml' "$demo/changes.dat"
 }
@@ -66,7 +67,7 @@ import json, sys, honest_slides
 honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     [ "$(grep -c ' control_loop_pause [a-z]* lease-expiry' "$demo/failover.dat")" = 2 ]
     [ "$(awk '$5 == "service_pause" { print $7 }' "$demo/failover.dat" | xargs)" = "election partial-failure" ]
-    texts "$demo/failover.dat" | grep -E '^up to [0-9]+ s$'
+    texts "$demo/failover.dat" | grep -E '^some fail for up to [0-9]+ s$'
 }
 
 @test "a crowded deck keeps its migration" {

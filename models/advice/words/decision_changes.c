@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "models/advice/words/decision_words.h"
+#include "models/advice/words/slide_words.h"
 #include "models/lint/finding_words.h"
 #include "models/lint/misplaced_volumes.h"
 #include "sim/check.h"
@@ -185,9 +186,11 @@ static struct ha_hinted gain_words(const struct ha_decision *d,
     const struct ha_advice_row *now = &d->shown[d->today];
     const struct ha_outcomes *then = &s->recommended->row->outcomes;
 
-    /* The table has the gain and the price of another design. */
-    if (c->step != NULL && c->step->design == NULL) {
-        return ha_step_effect(d->arena, d, c->step, c->before);
+    /* A screen has the gain and the price of another design in its table. */
+    if (c->step != NULL) {
+        return c->step->design != NULL
+                   ? (struct ha_hinted){"", ha_switch_words(d, s)}
+                   : ha_step_effect(d->arena, d, c->step, c->before);
     }
     if (c->finding == NULL) {
         return ha_unhinted("");

@@ -201,6 +201,21 @@ const char *ha_range_words(struct sim_arena *arena, const struct ha_summary *s,
                             range.beside != NULL ? range.beside : "");
 }
 
+/* A screen leaves the minor assumptions to its details, which a deck does not have. */
+static struct ha_notes with_all_assumptions(struct sim_arena *arena,
+                                            struct ha_notes notes)
+{
+    struct ha_note *all = sim_arena_calloc(arena, notes.n + 1, sizeof(*all));
+
+    for (uint32_t i = 0; i < notes.n; i++) {
+        all[i] = notes.note[i];
+        if (all[i].tag.kind == HA_NOTE_ASSUMED && all[i].tag.weight == HA_MINOR) {
+            all[i].tag.weight = HA_MAJOR;
+        }
+    }
+    return (struct ha_notes){notes.n, all};
+}
+
 /* A screen says what the costs cover only where they could mislead a comparison. */
 static void add_assumptions(struct list *f, const struct ha_decision *d)
 {
@@ -208,14 +223,17 @@ static void add_assumptions(struct list *f, const struct ha_decision *d)
     const bool may_mislead =
         d->prices_hosts ||
         (d->n_compared > 1 && s->recommended->row->finding.target->cost.has_free_pods);
-    const char *text = ha_join(
-        f->arena, ha_notes_brief(f->arena, s->asked->row->finding.target->notes),
-        ha_range_words(
-            f->arena, s,
-            (f->wishes.occasion == HA_FOR_GATE ? s->current : s->recommended)->row));
-    const char *whole = ha_join(f->arena, text, s->cost_basis);
+    const struct ha_notes notes = s->asked->row->finding.target->notes;
+    const char *range = ha_range_words(
+        f->arena, s,
+        (f->wishes.occasion == HA_FOR_GATE ? s->current : s->recommended)->row);
+    const char *rest = ha_join(f->arena, range, s->cost_basis);
+    const char *brief = ha_notes_brief(f->arena, notes);
+    const char *all = ha_notes_brief(f->arena, with_all_assumptions(f->arena, notes));
 
-    add(f, HA_LABEL_ASSUMPTIONS, (struct ha_hinted){may_mislead ? whole : text, whole});
+    add(f, HA_LABEL_ASSUMPTIONS,
+        (struct ha_hinted){ha_join(f->arena, brief, may_mislead ? rest : range),
+                           ha_join(f->arena, all, rest)});
 }
 
 struct ha_facts ha_facts_of(struct sim_arena *arena, const struct ha_decision *d,

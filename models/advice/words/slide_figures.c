@@ -34,7 +34,8 @@ struct ha_quorum ha_quorum_of(const struct ha_advice_row *row)
 }
 
 /* The drills place the pods by their rules. So they have nothing to show of a risk that
- * comes from where the pods run today, or of a further region. */
+ * comes from where the pods run today, or of a further region. Nor do the members show a
+ * risk that comes from other pods, such as API servers that share a zone. */
 struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by_node)
 {
     const struct ha_quorum quorum = ha_quorum_of(row);
@@ -45,6 +46,7 @@ struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by
                                           is_by_node ? 0 : target->design.host.n_zones};
     const char *node[HA_MOST_PLACES];
     uint32_t n_placed = 0;
+    bool shows_risk = is_by_node || shown->fatal_zones == 0;
 
     if (quorum.n_quorums != 1 ||
         (is_by_node ? quorum.n_members : places.n) > HA_MOST_PLACES ||
@@ -65,10 +67,11 @@ struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by
         places.n += i == places.n;
         node[i] = pod->node;
         places.n_members[i]++;
-        places.is_fatal[i] = is_by_node ? places.n_members[i] > quorum.n_may_lose
-                                        : (shown->fatal_zones >> i & 1) != 0;
+        places.is_fatal[i] = places.n_members[i] > quorum.n_may_lose &&
+                             (is_by_node || (shown->fatal_zones >> i & 1) != 0);
+        shows_risk |= places.is_fatal[i];
     }
-    return n_placed == quorum.n_members ? places : none;
+    return n_placed == quorum.n_members && shows_risk ? places : none;
 }
 
 /* The engine calls the downtime "other" that it cannot attribute. */

@@ -23,7 +23,7 @@ struct ha_quorum ha_quorum_of(const struct ha_advice_row *row);
 struct ha_member_places {
     uint32_t n; /* It is 0 if the drills have no placement to show. */
     uint32_t n_members[HA_MOST_PLACES];
-    bool is_fatal[HA_MOST_PLACES]; /* The service is down if this place fails. */
+    bool is_fatal[HA_MOST_PLACES]; /* The quorum is lost if this place fails. */
 };
 
 /* Returns the places in the placement that the row's drills show, which is an unlucky

@@ -14,6 +14,13 @@
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
+static bool cuts_downtime(const struct ha_table_row *now,
+                          const struct ha_table_row *then)
+{
+    return then->saved_s.is_known && then->saved_s.low > 0 &&
+           strcmp(then->downtime, now->downtime) != 0;
+}
+
 /* Returns what the table shows the fixes to bring, such as " to tolerate a zone
  * outage"; or "". */
 static const char *purpose_words(struct sim_arena *arena, const struct ha_summary *s)
@@ -25,8 +32,7 @@ static const char *purpose_words(struct sim_arena *arena, const struct ha_summar
         then->row->tolerates <= HA_SURVIVES_ZONE) {
         return TEXT(" to tolerate %s", ha_failure_words(then->row->tolerates));
     }
-    if (then->saved_s.is_known && then->saved_s.low > 0 &&
-        strcmp(then->downtime, now->downtime) != 0) {
+    if (cuts_downtime(now, then)) {
         return TEXT(" to cut the %s from %s to %s a year",
                     ha_loss_words(&now->row->finding.target->design), now->downtime,
                     then->downtime);
@@ -61,11 +67,39 @@ const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary
     return n > 0 ? TEXT("%s, and %s", lead, fixes) : lead;
 }
 
+/* The table has no figure for a design without its fixes, so the gain includes them. */
+const char *ha_switch_words(const struct ha_decision *d, const struct ha_summary *s)
+{
+    struct sim_arena *arena = d->arena;
+
+    if (!cuts_downtime(s->current, s->recommended)) {
+        return ha_capital(arena, ha_choice_words(d, arena));
+    }
+    return TEXT("%s falls to %s a year",
+                s->n_fixes > 0 ? "With the fixes, downtime" : "Downtime",
+                s->recommended->downtime);
+}
+
+/* Returns the first doubt about the input, on which every row rests; or NULL. The store
+ * of a larger size is only a detail of that row. */
+static const char *doubt_words(struct sim_arena *arena, const struct ha_decision *d)
+{
+    const struct ha_head head = ha_head_of(arena, d, HA_FOR_GATE);
+
+    for (const struct ha_claim *c = head.claim; c < head.claim + head.n; c++) {
+        if (c->doubt != NULL && c->doubt != d->premises.other_store) {
+            return c->doubt;
+        }
+    }
+    return NULL;
+}
+
 const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d)
 {
-    const char *verdict = ha_verdict_words(arena, d);
+    const char *text =
+        ha_join(arena, ha_verdict_words(arena, d), doubt_words(arena, d));
 
-    return verdict != NULL ? verdict : d->summary->reason.plain;
+    return text != NULL ? text : d->summary->reason.plain;
 }
 
 /* The nodes are named only if all rows have as many of them. */

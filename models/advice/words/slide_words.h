@@ -12,7 +12,11 @@
 const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary *s,
                             const char *remedy, const char *design);
 
-/* Returns the sentence below the first slide's title, or NULL. */
+/* Returns what the switch to the recommended design brings, for the slide `changes`. */
+const char *ha_switch_words(const struct ha_decision *d, const struct ha_summary *s);
+
+/* Returns the text below the first slide's title: the verdict on the requirements and a
+ * doubt about the input, or else the screen's second line. It may be NULL. */
 const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d);
 
 /* Returns a sentence that says whose downtime a slide shows, and on which nodes. */
