@@ -516,12 +516,25 @@ static bool is_resized(const struct ha_design *running, const struct ha_design *
     return a->replicas != b->replicas || n_voters != count_voters(next, b);
 }
 
-static const char *between_workloads(struct sim_arena *arena,
+const char *ha_migration_of_workload(struct sim_arena *arena,
                                      const struct ha_design *running,
                                      const struct ha_design *next,
                                      const struct ha_workload *a,
                                      const struct ha_workload *b)
 {
+    if (running->has_control_plane && next->has_control_plane &&
+        running->vcluster.store != next->vcluster.store) {
+        return other_store(arena, running->vcluster.store, next->vcluster.store);
+    }
+    const char *fixed = ha_changed_fixed_value(running, next);
+
+    if (fixed != NULL) {
+        return TEXT("vCluster does not support changing %s of an existing cluster.",
+                    fixed);
+    }
+    if (strcmp(title_of(a), title_of(b)) != 0) {
+        return NULL;
+    }
     const char *members =
         is_resized(running, next, a, b)
             ? other_members(arena, running, a, b->replicas < a->replicas)
@@ -550,40 +563,11 @@ static const char *between_workloads(struct sim_arena *arena,
     return ha_misplaced_by_template(arena, running, a, next, b).words;
 }
 
-static const char *between_control_planes(struct sim_arena *arena,
-                                          const struct ha_design *running,
-                                          const struct ha_design *next)
-{
-    if (running->has_control_plane && next->has_control_plane &&
-        running->vcluster.store != next->vcluster.store) {
-        return other_store(arena, running->vcluster.store, next->vcluster.store);
-    }
-    const char *fixed = ha_changed_fixed_value(running, next);
-
-    return fixed != NULL
-               ? TEXT("vCluster does not support changing %s of an existing cluster.",
-                      fixed)
-               : NULL;
-}
-
-const char *ha_migration_of_workload(struct sim_arena *arena,
-                                     const struct ha_design *running,
-                                     const struct ha_design *next,
-                                     const struct ha_workload *a,
-                                     const struct ha_workload *b)
-{
-    const char *words = between_control_planes(arena, running, next);
-
-    return words == NULL && strcmp(title_of(a), title_of(b)) == 0
-               ? between_workloads(arena, running, next, a, b)
-               : words;
-}
-
 const char *ha_migration_between(struct sim_arena *arena,
                                  const struct ha_design *running,
                                  const struct ha_design *next)
 {
-    const char *words = between_control_planes(arena, running, next);
+    const char *words = NULL;
 
     for (uint32_t i = 0; i < running->n_workloads; i++) {
         for (uint32_t k = 0; words == NULL && k < next->n_workloads; k++) {

@@ -19,7 +19,8 @@ const char *ha_migration_between(struct sim_arena *arena,
                                  const struct ha_design *running,
                                  const struct ha_design *next);
 
-/* The same for one workload, which is `a` of the running design and becomes `b`. */
+/* The same for one workload, which is `a` of the running design and becomes `b`. A
+ * change of the whole control plane, such as another store, concerns each workload. */
 const char *ha_migration_of_workload(struct sim_arena *arena,
                                      const struct ha_design *running,
                                      const struct ha_design *next,

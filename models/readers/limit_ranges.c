@@ -111,10 +111,11 @@ int ha_limit_ranges_admit(struct ha_design *design, const struct ha_workload *w,
     for (uint32_t k = 0; w->object != NULL && k < ha_yaml_count(design->manifests);
          k++) {
         const struct ha_yaml *range = design->manifests->item[k];
-        const struct ha_yaml *items =
-            ha_app_is(range, "LimitRange") && ha_app_are_near(w->object, range)
-                ? ha_yaml_at(range, "spec.limits")
-                : NULL;
+
+        if (!ha_app_is(range, "LimitRange") || !ha_app_are_near(w->object, range)) {
+            continue;
+        }
+        const struct ha_yaml *items = ha_yaml_at(range, "spec.limits");
 
         for (uint32_t i = 0; code == 0 && i < ha_yaml_count(items); i++) {
             code = check_item(&design->arena, items->item[i], w, err);
@@ -127,14 +128,14 @@ int ha_limit_ranges_check(struct ha_design *design, struct sim_err *err)
 {
     for (uint32_t i = 0; i < design->n_workloads; i++) {
         const struct ha_workload *w = design->workload[i];
+        const bool is_needed =
+            design->has_control_plane || ha_service_needs(design, 0, w);
+        const int code = ha_limit_ranges_admit(design, w, is_needed ? err : NULL);
 
-        if (design->has_control_plane || ha_service_needs(design, 0, w)) {
-            const int code = ha_limit_ranges_admit(design, w, err);
-
-            if (code != 0) {
-                return code;
-            }
-        } else if (ha_limit_ranges_admit(design, w, NULL) != 0) {
+        if (code != 0 && is_needed) {
+            return code;
+        }
+        if (code != 0) {
             ha_design_warn(design, "a LimitRange rejects new pods of %.60s", w->title);
         }
     }
