@@ -333,7 +333,55 @@ EOF
     tr -d '#\n' <<<"$out" | grep -q "not simulated: *failureDomain"
     workers AWSMachineTemplate '{template: {spec: {instanceType: r6i.xlarge, subnet: {id: s}}}}'
     imported "$disk == null" "$capi" --host
-    tr -d '#\n' <<<"$out" | grep -q "not simulated: *AWSMachineTemplate.subnet"
+    tr -d '#\n' <<<"$out" | grep -q "not simulated: *subnet.id"
+}
+
+# named FILE PATH...: as a host, the file has exactly these fields that are not simulated.
+named() {
+    nines show "$small" -f "$BATS_TEST_TMPDIR/$1" -o json
+    expect_code 0
+    diff <(jq -r '.not_simulated[].field' <<<"$out" | xargs) <(echo "${*:2}")
+}
+
+@test "Cluster API: fields that change a machine are named, and their neighbours are not" {
+    local at=spec.template.spec
+
+    workers AWSMachinePool '{suspendProcesses: {all: true}, awsLaunchTemplate: {enclaveOptions: {enabled: true}}}'
+    named capi.yaml spec.awsLaunchTemplate.enclaveOptions.enabled spec.suspendProcesses
+    workers AWSMachineTemplate '{template: {spec: {hostID: h-1, cpuOptions: {confidentialCompute: Disabled}}}}'
+    named capi.yaml $at.hostID
+    workers VSphereMachineTemplate '{template: {spec: {className: best-effort-large}}}'
+    named capi.yaml $at.className
+    workers GCPMachineTemplate '{template: {spec: {subnet: workers}}}'
+    named capi.yaml
+    sed -i 's/infrastructureRef/deletion: {nodeDeletionTimeoutSeconds: 0, nodeDrainTimeoutSeconds: 9}, &/' \
+        "$BATS_TEST_TMPDIR/capi.yaml"
+    named capi.yaml $at.deletion.nodeDrainTimeoutSeconds
+}
+
+@test "installers: k0s's profile, kubespray's reserves and Talos's documents are named" {
+    file k0s.yaml <<'EOF'
+apiVersion: k0sctl.k0sproject.io/v1beta1
+kind: Cluster
+spec:
+  hosts:
+    - {role: controller}
+    - {role: worker, installFlags: [--profile, small]}
+    - {role: worker, installFlags: [--profile=default]}
+  k0s: {config: {spec: {metricsServer: {enabled: true}}}}
+EOF
+    named k0s.yaml 'spec.hosts[1].installFlags.profile'
+    file hosts.yaml <<<'all: {vars: {system_memory_reserved: 4Gi}, children: {kube_node: {hosts: {w: {}}}}}'
+    named hosts.yaml all.vars.system_memory_reserved
+    file talos.yaml <<'EOF'
+clusterName: shop
+talosVersion: v1.14.0
+nodes: [{hostname: a, ipAddress: 192.0.2.1}]
+patches:
+  - "{kind: KubeNodeConfig, labels: {team: red}, taints: {gpu: NoSchedule}, registerWithFQDN: true}"
+  - "{kind: KubeletConfig, config: {maxPods: 50, serverTLSBootstrap: true}}"
+EOF
+    named talos.yaml 'patches[0].labels' 'patches[0].taints' 'patches[1].config.maxPods'
 }
 
 @test "Cluster API: an AWSMachinePool keeps the limits of its group" {
