@@ -40,16 +40,16 @@ static void put_title(const struct plot_designs *d, const struct ha_main_causes 
         causes->downtime_s[0] > d->advised->downtime_s.value;
     const char *amount = causes->n > 1 ? "nearly all" : "all";
 
-    plot_title(
-        chart,
-        plot_words("%s %s %s of the %s of %s a year",
-                   is_etcd_quota(design, cause) ? "Overruns of etcd's quota"
-                                                : label_of(design, cause).s,
-                   is_plural ? "cause" : "causes", is_all ? amount : part.s, total.s,
-                   ha_loss_words(design))
-            .s,
-        plot_words("%s %s, by root cause", ha_loss_title(design), plot_advised_words(d))
-            .s);
+    plot_title(chart,
+               plot_words("%s %s %s of the %s of %s a year",
+                          is_etcd_quota(design, cause) ? "Overruns of etcd's quota"
+                                                       : label_of(design, cause).s,
+                          is_plural ? "cause" : "causes", is_all ? amount : part.s,
+                          total.s, ha_loss_words(design))
+                   .s,
+               plot_words("%s of %s, by root cause", ha_loss_title(design),
+                          plot_advised_words(d))
+                   .s);
 }
 
 /* A table may merge the recommended row into the current one, which then has the same

@@ -20,8 +20,7 @@ bool plot_chart_downtime(const struct plot_designs *d, struct plot_chart *chart)
         plot_levels_axis(level, d->n, d->advised->finding.result->year_s, false);
 
     plot_headline(chart, "Downtime per year: %s with %s",
-                  plot_downtime_words(d->advised).s,
-                  plot_design_words(d, d->advised).s);
+                  plot_downtime_words(d->advised).s, plot_advised_words(d));
     plot_designs_subline(
         d, chart,
         d->decision->slo.is_asked

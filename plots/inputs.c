@@ -119,7 +119,7 @@ bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
                   simulated.s);
     plot_subline(chart, plot_words("The first bar is the 90%% uncertainty range for "
                                    "%s. Each other bar varies one input.",
-                                   plot_design_words(d, d->advised).s)
+                                   plot_advised_words(d))
                             .s);
     plot_key(chart, CHART_GOOD,
              plot_words("less than the %s simulated", simulated.s).s);

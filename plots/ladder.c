@@ -25,7 +25,7 @@ bool plot_chart_ladder(const struct plot_designs *d, struct plot_chart *chart)
     const struct plot_axis axis = plot_levels_axis(level, d->n, year_s, true);
 
     plot_headline(chart, "On average, the service has %s with %s",
-                  nines_words(&own, year_s).s, plot_design_words(d, d->advised).s);
+                  nines_words(&own, year_s).s, plot_advised_words(d));
     plot_designs_subline(d, chart,
                          "Each nine is a tenth of the downtime. An SLO also asks that "
                          "nearly all single periods keep the error budget.");

@@ -180,8 +180,9 @@ static void place_name(const struct plot_designs *d, struct picture *p,
 {
     const struct plot_row row = plot_design_row(d, dot->row);
     const struct plot_font font = {.size = 13, .is_bold = row.is_bold};
-    const struct plot_lines name = plot_wrap(
-        row.name.s, font, fmin(MOST_NAME_PX, 0.6 * (chart->right - chart->left)), 1);
+    const struct plot_lines name =
+        plot_wrap(plot_tagged_name(&row).s, font,
+                  fmin(MOST_NAME_PX, 0.6 * (chart->right - chart->left)), 1);
     const double lefts[] = {dot->x + RADIUS_PX + 3,
                             dot->x - RADIUS_PX - 3 - name.width_px,
                             dot->x - name.width_px / 2};
@@ -297,8 +298,7 @@ bool plot_chart_pareto(const struct plot_designs *d, struct plot_chart *chart)
     collect(d, &p);
     plot_headline(chart, "For %s/mo, downtime is %s/yr with %s",
                   ha_money(usd_of(d, &p, d->advised)).s,
-                  plot_downtime_words(d->advised).s,
-                  plot_design_words(d, d->advised).s);
+                  plot_downtime_words(d->advised).s, plot_advised_words(d));
     plot_designs_subline(d, chart,
                          "Average downtime per year against cost. A line joins the "
                          "designs that are better than all cheaper ones.");

@@ -25,8 +25,7 @@ static struct plot_font text_font(const struct plot_chart *chart,
     return (struct plot_font){chart->text_px, row->text_color, PLOT_LEFT, row->is_bold};
 }
 
-/* Where a row has no line for its tag, the tag follows the name. */
-static struct ha_name tagged_name(const struct plot_row *row)
+struct ha_name plot_tagged_name(const struct plot_row *row)
 {
     return row->tag != NULL ? plot_words("%.200s (%s)", row->name.s, row->tag)
                             : row->name;
@@ -55,7 +54,7 @@ static uint32_t count_lines(const struct plot_chart *chart, const struct plot_ro
 
     for (uint32_t i = 0; i < n; i++) {
         const uint32_t lines =
-            plot_wrap(tagged_name(&row[i]).s, name_font(chart, &row[i], PLOT_LEFT),
+            plot_wrap(plot_tagged_name(&row[i]).s, name_font(chart, &row[i], PLOT_LEFT),
                       width_px, 3)
                 .n;
 
@@ -78,7 +77,7 @@ static double lay_narrow(struct plot_chart *chart, const struct plot_row *row,
     for (uint32_t i = 0; i < n; i++) {
         const struct plot_font font = name_font(chart, &row[i], PLOT_LEFT);
         const struct plot_lines name =
-            plot_wrap(tagged_name(&row[i]).s, font, width_px, n_lines);
+            plot_wrap(plot_tagged_name(&row[i]).s, font, width_px, n_lines);
         const struct plot_lines text =
             plot_wrap(row[i].text.s, text_font(chart, &row[i]), width_px, 1);
         const double y = plot_row_y(chart, i, n);
@@ -104,7 +103,7 @@ static struct plot_cell name_cell(const struct plot_chart *chart,
 
     cell.lines = plot_wrap(row->name.s, cell.font, width_px, n_lines);
     if (cell.lines.n == n_lines) {
-        cell.lines = plot_wrap(tagged_name(row).s, cell.font, width_px, n_lines);
+        cell.lines = plot_wrap(plot_tagged_name(row).s, cell.font, width_px, n_lines);
         cell.note = NULL;
     }
     return cell;

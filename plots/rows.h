@@ -22,6 +22,9 @@ struct plot_row {
     double end_frac;
 };
 
+/* Returns the name followed by its tag, for a place that has only one line. */
+struct ha_name plot_tagged_name(const struct plot_row *row);
+
 /* Sets the area for n rows, places their names and texts, and writes the gnuplot
  * variables `rows` and `half` (half the height of a bar, in rows). Where rows are too
  * low for text, only some are named. Returns the height of a bar. */

@@ -9,7 +9,6 @@
 #include "models/advice/words/slide_words.h"
 #include "sim/check.h"
 
-#define MOST_NAME  52 /* columns of a name in a headline */
 #define MOST_WORDS 50 /* of a slide, outside its table or picture */
 
 /* The recommended row and what the user has are always shown. */
@@ -50,8 +49,8 @@ const char *plot_advised_words(const struct plot_designs *d)
 {
     return d->decision->recommends &&
                    (d->decision->summary->n > 1 || d->advised->is_fixed)
-               ? "of the recommended design"
-               : "of the current design";
+               ? "the recommended design"
+               : "the current design";
 }
 
 /* The range of the real downtime gives way if the slide already has many words. */
@@ -67,11 +66,6 @@ void plot_designs_foot(const struct plot_designs *d, struct plot_chart *chart)
     plot_foot(chart,
               chart->n_words + plot_count_words(whole) <= MOST_WORDS ? whole : basis);
     sim_arena_clear(&arena);
-}
-
-bool plot_is_recommended(const struct plot_designs *d, const struct ha_advice_row *row)
-{
-    return row == d->advised && d->n_all > 1 && d->decision->recommends;
 }
 
 const struct ha_table_row *plot_decided(const struct plot_designs *d,
@@ -97,7 +91,7 @@ const char *plot_doubt(const struct plot_designs *d, const struct ha_advice_row 
     return risk->is_lucky || risk->is_of_today ? risk->text : NULL;
 }
 
-/* "Until then" marks the design to run until a step by hand is done. */
+/* "For now" marks the design to run until a step by hand is done. */
 const char *plot_tag_words(const struct plot_designs *d, const struct ha_table_row *r)
 {
     const struct ha_summary *s = d->decision->summary;
@@ -106,7 +100,7 @@ const char *plot_tag_words(const struct plot_designs *d, const struct ha_table_r
         return r->is_current ? "current, recommended" : "recommended";
     }
     if (r->is_recommended && s->n > 1) {
-        return r->is_current ? "current, until then" : "until then";
+        return r->is_current ? "current, for now" : "for now";
     }
     return r->is_current ? "current" : NULL;
 }
@@ -114,38 +108,12 @@ const char *plot_tag_words(const struct plot_designs *d, const struct ha_table_r
 struct plot_row plot_design_row(const struct plot_designs *d,
                                 const struct ha_advice_row *row)
 {
-    const bool is_advised = plot_is_recommended(d, row);
     const struct ha_table_row *r = plot_decided(d, row);
-    const char *tag = "";
 
-    if (is_advised) {
-        tag = r == d->decision->summary->marked ? " (recommended)"
-                                                : " (recommended for now)";
-    } else if (r->is_current && d->advised->is_proposed) { /* as the titles call it */
-        tag = " (current)";
-    }
-    return (struct plot_row){.name = plot_words("%s%s", ha_short(r->name, 68).s, tag),
-                             .is_bold = is_advised};
-}
-
-struct ha_name plot_design_words(const struct plot_designs *d,
-                                 const struct ha_advice_row *row)
-{
-    const struct ha_name name = ha_short(plot_decided(d, row)->name, MOST_NAME);
-    const bool is_list = strpbrk(name.s, ",:") != NULL; /* "replicas: 1, zones: 3" */
-
-    if (row->is_sole) {
-        return plot_words("the %s design", row->is_fixed ? "recommended" : "current");
-    }
-    /* A proposal's name is long, and begins like that of the design that it
-     * completes. */
-    if ((row->is_proposed || is_list) && plot_is_recommended(d, row)) {
-        return plot_words("the recommended design");
-    }
-    if (d->advised->is_proposed && plot_decided(d, row)->is_current) {
-        return plot_words("the current design");
-    }
-    return is_list ? plot_words("“%s”", name.s) : name;
+    return (struct plot_row){.name = ha_short(r->name, 120),
+                             .is_bold = row == d->advised && d->n_all > 1 &&
+                                        d->decision->recommends,
+                             .tag = plot_tag_words(d, r)};
 }
 
 unsigned plot_verdict_color(const struct ha_advice_row *row)

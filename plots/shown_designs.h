@@ -36,8 +36,7 @@ struct ha_table_row;
 struct plot_designs plot_designs_choose(const struct ha_decision *decision,
                                         uint32_t most);
 
-/* Returns "of the recommended design", or "of the current design" if nothing
- * changes. */
+/* Returns "the recommended design", or "the current design" if nothing changes. */
 const char *plot_advised_words(const struct plot_designs *own);
 
 /* Sets the foot of a slide on downtime, which says what the figures rest on. */
@@ -51,10 +50,6 @@ void plot_designs_subline(const struct plot_designs *own, struct plot_chart *cha
 const struct ha_table_row *plot_decided(const struct plot_designs *own,
                                         const struct ha_advice_row *row);
 
-/* Is the row marked as the recommended one of several? */
-bool plot_is_recommended(const struct plot_designs *own,
-                         const struct ha_advice_row *row);
-
 /* Returns "not assured" or "at risk" if the first screen does not trust the drills of
  * this loss; else NULL. */
 const char *plot_doubt(const struct plot_designs *own, const struct ha_advice_row *row,
@@ -64,13 +59,9 @@ const char *plot_doubt(const struct plot_designs *own, const struct ha_advice_ro
 const char *plot_tag_words(const struct plot_designs *own,
                            const struct ha_table_row *r);
 
-/* Returns the name of a row beside its bar; the advised one is marked. */
+/* Returns the name of a row beside its bar; the recommended one is bold. */
 struct plot_row plot_design_row(const struct plot_designs *own,
                                 const struct ha_advice_row *row);
-
-/* Returns a row as a part of a headline: its name, or "the current design". */
-struct ha_name plot_design_words(const struct plot_designs *own,
-                                 const struct ha_advice_row *row);
 
 /* Returns the colour for a text about a row: it shows whether the SLO is missed. */
 unsigned plot_verdict_color(const struct ha_advice_row *row);

@@ -205,16 +205,10 @@ static void put_title(const struct plot_designs *d, const struct panel *panel,
     const struct plot_placement *p = &panel->placement;
     const struct ha_workload *w = p->counted->workload;
     const uint32_t n_nodes = p->design->host.n_nodes;
-    const char *when = plot_decided(d, panel->row)->is_current ? "Current: " : "";
-
-    if (panel->row == d->advised) {
-        when = d->decision->by_hand != NULL ? "For now: " : "Recommended: ";
-        when = plot_is_recommended(d, panel->row) ? when : "";
-    }
-    const struct ha_name title =
-        plot_words("%s%s", when, plot_decided(d, panel->row)->name);
+    const struct plot_row row = plot_design_row(d, panel->row);
     const struct plot_font bold = {.is_bold = true};
-    const struct plot_lines name = plot_wrap(title.s, bold, box.width, 1);
+    const struct plot_lines name =
+        plot_wrap(plot_tagged_name(&row).s, bold, box.width, 1);
     const struct ha_name quorum =
         plot_words("; %s needs %u of its %u members", ha_short(p->counted->name, 12).s,
                    w->replicas / 2 + 1, w->replicas);

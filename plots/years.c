@@ -15,32 +15,15 @@ static struct ha_name title_words(const struct plot_designs *d,
                                   const struct ha_window_words *periods)
 {
     const struct ha_slo *slo = &d->decision->slo;
-    const struct ha_name name = plot_design_words(d, d->advised);
     const char *met = plot_decided(d, d->advised)->within;
-    const struct ha_summary *decision = d->decision->summary;
-    bool do_all_miss = d->n_all > 1;
 
-    for (uint32_t i = 0; i < d->n_all; i++) {
-        do_all_miss &= decision->row[i].row->verdict == HA_SLO_MISSED;
-    }
     if (!slo->is_asked) {
-        return plot_words("With %s, %s of %s reach %s%%", name.s, met, periods->plural,
-                          slo->text);
-    }
-    if (do_all_miss) {
-        return plot_words(
-            "No design meets %s%%: with %s, the error budget holds in %s of %s",
-            slo->text, name.s, met, periods->plural);
-    }
-    if (d->before->verdict == HA_SLO_MISSED && d->advised->verdict != HA_SLO_MISSED) {
-        return plot_words("SLO %s%% is %s with %s, but %s with %s", slo->text,
-                          plot_verdict_words(d->before),
-                          plot_design_words(d, d->before).s,
-                          plot_verdict_words(d->advised), name.s);
+        return plot_words("With %s, %s of %s reach %s%%", plot_advised_words(d), met,
+                          periods->plural, slo->text);
     }
     return plot_words("SLO %s%% is %s with %s: the error budget holds in %s of %s",
-                      slo->text, plot_verdict_words(d->advised), name.s, met,
-                      periods->plural);
+                      slo->text, plot_verdict_words(d->advised), plot_advised_words(d),
+                      met, periods->plural);
 }
 
 static void put_data(const struct plot_designs *d, struct plot_chart *chart)
@@ -80,9 +63,7 @@ bool plot_chart_years(const struct plot_designs *d, struct plot_chart *chart)
     for (uint32_t i = 0; i < d->n; i++) {
         const struct ha_advice_row *r = d->row[i];
 
-        row[i] = (struct plot_row){.name = ha_short(plot_decided(d, r)->name, 120),
-                                   .is_bold = plot_is_recommended(d, r),
-                                   .tag = plot_tag_words(d, plot_decided(d, r))};
+        row[i] = plot_design_row(d, r);
         row[i].text =
             plot_words("%s%s%s", plot_decided(d, r)->within, slo->is_asked ? ": " : "",
                        slo->is_asked ? plot_verdict_words(r) : "");

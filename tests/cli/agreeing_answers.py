@@ -77,7 +77,7 @@ def check_report(advice):
         advice["name"] not in [row["name"] for row in rows], "the summary leaves out the fixes"
     rows = printed_rows(rows, page[chart:page.index("</svg>", chart)])
     at = [row["recommended"] for row in rows].index(True)
-    tag = "until then" if "; until then, " in advice["summary"]["headline"] else "recommended"
+    tag = "for now" if "; until then, " in advice["summary"]["headline"] else "recommended"
     marked = next(i for i, text in enumerate(slide) if text.endswith(tag))
     above = " ".join(slide[:marked])  # The tag follows the lines of its name.
     assert above.endswith(rows[at]["title"]), f"the slide recommends {slide[marked - 1]}"

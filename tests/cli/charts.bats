@@ -104,7 +104,7 @@ EOF
     refute grep -q "99.99%<" "$guide/pareto.svg" "$guide/downtime.svg"
     grep -q "^needed = 95$" "$guide/years.gp"
     [ "$(block "$guide/years.dat" shares | awk '$2 < 95 && $6 == "missed"' | wc -l)" -ge 3 ]
-    grep -q "<desc>No design meets 99.99%" "$guide/years.svg"
+    grep -q "<desc>SLO 99.99% is not met with the recommended design" "$guide/years.svg"
 }
 
 @test "topology: one zone holds the quorum today, none with the fixes; few of 501 nodes" {

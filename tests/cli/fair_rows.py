@@ -94,13 +94,14 @@ def check_tables(text, markdown, summary):
 def check_slides(summary):
     rows = printed_rows(summary["rows"], pathlib.Path("answer.md").read_text(encoding="utf-8"))
     marked = next(row["title"] for row in rows if row["recommended"])
-    mark = "(recommended for now)" if "; until then" in summary["headline"] else "(recommended)"
+    mark = "for now" if "; until then" in summary["headline"] else "recommended"
     lead, data = (pathlib.Path(f"charts/{chart}.dat").read_text(encoding="utf-8")
                   for chart in ("summary", "downtime"))
     assert all(f' rule "{row["title"]}"' in lead for row in rows), "summary lacks a row"
     assert all(row["title"] in data or row["name"] in data for row in rows), "downtime lacks a row"
     labels = " ".join(re.findall(r'"([^"]*)"$', data, re.MULTILINE))  # a long one is wrapped
-    assert f"{marked} {mark}" in one_line(f"{data} {labels}"), "downtime recommends another row"
+    assert re.search(rf"{re.escape(marked)} \(?(current, )?{mark}", one_line(labels)), \
+        "downtime recommends another row"
 
 
 def check(program, seed):

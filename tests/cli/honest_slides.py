@@ -131,7 +131,7 @@ def check_savings(advice):
     rows = {row["title"]: row["downtime_min_per_year"] for row in advice["summary"]["rows"]}
     now = advice["start"]["downtime_min_per_year"]
     for bar in bars:
-        own = rows[re.sub(r" \(recommended.*", "", bar["design"])]
+        own = rows[bar["design"]]
         assert now["low"] - own["high"] <= float(bar["value"]) / 60 <= now["high"] - own["low"], bar
         assert own["high"] >= now["low"] or bar["text"].startswith("saves"), bar
         assert own["low"] <= now["high"] or bar["text"].startswith("adds"), bar
@@ -164,7 +164,8 @@ def check_designs(program, rng, files):
     assert advice["summary"]["headline"].startswith(re.split(",| and ", title("summary"))[0])
     if any(row["verdict"] == "missed" and (row["current"] or row["recommended"])
            for row in advice["summary"]["rows"]):
-        assert pages[1] == "years" and re.search("not met|No design meets", title("years"))
+        verdict = next(row["verdict"] for row in advice["summary"]["rows"] if row["recommended"])
+        assert pages[1] == "years" and (verdict == "met") == (" is met " in title("years"))
     for rule in (check_causes, check_inputs, check_steps, check_savings, check_downtime,
                  check_pareto, check_ladder, check_failover):
         if (CHARTS / f"{rule.__name__.removeprefix('check_')}.svg").exists():

@@ -42,7 +42,7 @@ load small_designs
     for chart in summary savings steps; do
         grep -F 'with a redundant load balancer' "$t/c/$chart.dat"
     done
-    grep -F 'Recommended: 3 nodes with a redundant load balancer' "$t/c/topology.dat"
+    grep -F '3 nodes with a redundant load balancer (recommended)' "$t/c/topology.dat"
 }
 
 @test "the address of Talos moves within a minute, also if its holder reboots" {
