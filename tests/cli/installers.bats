@@ -359,6 +359,13 @@ named() {
     named capi.yaml $at.deletion.nodeDrainTimeoutSeconds
 }
 
+@test "Cluster API: servers without their taint are named" {
+    workers GCPMachineTemplate '{}'
+    sed -i '1s/replicas/kubeadmConfigSpec: {joinConfiguration: {nodeRegistration: {taints: []}}}, &/' \
+        "$BATS_TEST_TMPDIR/capi.yaml"
+    named capi.yaml spec.kubeadmConfigSpec.joinConfiguration.nodeRegistration.taints
+}
+
 @test "installers: k0s's profile, kubespray's reserves and Talos's documents are named" {
     file k0s.yaml <<'EOF'
 apiVersion: k0sctl.k0sproject.io/v1beta1

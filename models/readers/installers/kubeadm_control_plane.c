@@ -12,6 +12,7 @@
  */
 #include <string.h>
 
+#include "models/design/field_tables.h"
 #include "models/design/node_duties.h"
 #include "models/design/node_edit.h"
 #include "models/readers/forms.h"
@@ -21,7 +22,8 @@
 #include "models/text/shown_values.h"
 #include "sim/check.h"
 
-#define CAPI "cluster.x-k8s.io"
+#define CAPI    "cluster.x-k8s.io"
+#define KUBEADM "spec.kubeadmConfigSpec."
 
 static const struct {
     const char *kind, *catalog;
@@ -327,6 +329,18 @@ static void fill_control_plane(struct capi *c)
 
 /* ---- the workers ---- */
 
+/* An empty list of taints lets pods run on the servers. The tables skip it. */
+static void name_removed_taint(struct ha_draft *d, const char *path)
+{
+    const struct ha_field_search search = {d->in.arena, &d->layers->not_simulated,
+                                           d->cluster->doc};
+    const struct ha_yaml *taints = ha_yaml_at(search.object, path);
+
+    if (taints != NULL && taints->kind == HA_YAML_LIST && taints->n == 0) {
+        ha_fields_add(&search, path, "nodeRegistration.taints", taints->place);
+    }
+}
+
 /* The host's API fails with these nodes. Unless the input names their zones, they take
  * those of the workers in turn. */
 static void add_servers(struct capi *c)
@@ -353,6 +367,8 @@ static void add_servers(struct capi *c)
     }
     ha_draft_add_label(d, pool, HA_DEDICATED_LABEL, "true");
     ha_draft_add_taint(d, pool, HA_CONTROL_PLANE_LABEL ":NoSchedule");
+    name_removed_taint(d, KUBEADM "initConfiguration.nodeRegistration.taints");
+    name_removed_taint(d, KUBEADM "joinConfiguration.nodeRegistration.taints");
     ha_draft_add_pool(d, pool, zones, n, n);
 }
 
