@@ -275,7 +275,7 @@ spec:
       containers: [{name: a, image: hashicorp/consul, args: [agent, -server, -bootstrap-expect=1]}]
 END
     nines run a.yaml --precision 30%
-    out_has '3 members: set that in its chart'
+    tr -s ' \n' ' ' <<<"$out" | grep -F '3 members: set that in its chart'
 }
 
 @test "no patch adds a pod to a workload with a folder of its node, or with a disk" {

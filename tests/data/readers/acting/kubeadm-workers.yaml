@@ -26,6 +26,8 @@ controlPlane: {}
 #> MachineDeployment template.spec.bootstrap: version: v1, => bootstrap: {configRef: {kind: KubeadmConfig, name: gpu}},
 #> AWSMachinePool availabilityZones: awsLaunchTemplate => availabilityZones: [a, b], awsLaunchTemplate
 #> AWSMachinePool awsLaunchTemplate: m6i.large => m6i.xlarge
+#> AWSMachinePool minSize: awsLaunchTemplate => minSize: 2, awsLaunchTemplate
+#> AWSMachinePool maxSize: awsLaunchTemplate => maxSize: 4, awsLaunchTemplate
 #> ProviderMachine rootVolume.size: m6i.large => m6i.large, rootVolume: {size: 20}
 #> ProviderMachine osDisk.diskSizeGB: m6i.large => m6i.large, osDisk: {diskSizeGB: 20}
 #> ProviderMachine rootDeviceSize: m6i.large => m6i.large, rootDeviceSize: 20
