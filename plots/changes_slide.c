@@ -3,7 +3,8 @@
  * The text of this slide never shrinks. A page takes the items that fit its height and
  * its number of words, and leaves the others to the next page. If the panel does not
  * fit below the table, all of it moves. The spare height is then shared among the
- * items, and a page with much of it gets larger text and begins lower. Only the first page has the foot.
+ * items, and a page with much of it gets larger text and begins lower. Only the first
+ * page has the foot.
  */
 #include "plots/changes_slide.h"
 
@@ -96,7 +97,8 @@ static double texts_px(const struct plot_chart *chart, const struct page *page,
     return put_texts(&trial, page, c, 0);
 }
 
-/* Chooses the items of a page, which has at least one. Returns the spare height of each. */
+/* Chooses the items of a page, which has at least one. Returns the spare height of
+ * each. */
 static double choose_items(const struct plot_chart *chart, const struct page *page,
                            uint32_t n_words)
 {

@@ -6,8 +6,8 @@
  * chart and draw it again. All paths in them are relative.
  *
  * Starting gnuplot and loading its fonts take a third of a slide's time, so one process
- * draws all slides. The deck then runs the scripts of its pages once more, into a single
- * PDF.
+ * draws all slides. The deck then runs the scripts of its pages once more, into a
+ * single PDF.
  */
 #include "plots/chart_files.h"
 

@@ -12,9 +12,10 @@ int plot_charts_prepare(const char *dir, struct sim_err *err);
 /* Lays out a chart about a subject. Returns false when there is nothing to draw. */
 typedef bool (*plot_chart_fill)(const void *subject, struct plot_chart *chart);
 
-/* Draws a chart for a page or a phone, whose name and shape are set, as SVG. When `fill`
- * returns false, nothing is written and the headline stays empty. Errors: SIM_ERR_TOOL
- * (gnuplot is missing or failed), SIM_ERR_IO. No half-written picture remains. */
+/* Draws a chart for a page or a phone, whose name and shape are set, as SVG. When
+ * `fill` returns false, nothing is written and the headline stays empty. Errors:
+ * SIM_ERR_TOOL (gnuplot is missing or failed), SIM_ERR_IO. No half-written picture
+ * remains. */
 int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
                     const char *dir, struct sim_err *err);
 

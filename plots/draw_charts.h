@@ -7,7 +7,7 @@
 #include "plots/chart_files.h"
 #include "plots/shown_designs.h"
 
-/* Writes each chart that has data into the deck's directory (plot_slide_draw). The
+/* Adds each chart that has data to the deck's directory (plot_slide_draw). The
  * advice must have its decision; `lead` may be NULL. Errors: as plot_chart_draw. */
 int plot_charts_draw(const struct ha_decision *decision, const struct plot_lead *lead,
                      struct plot_deck *deck, struct sim_err *err);

@@ -34,8 +34,8 @@ struct ha_quorum ha_quorum_of(const struct ha_advice_row *row)
 }
 
 /* The drills place the pods by their rules. So they have nothing to show of a risk that
- * comes from where the pods run today, or of a further region. Nor do the members show a
- * risk that comes from other pods, such as API servers that share a zone. */
+ * comes from where the pods run today, or of a further region. Nor do the members show
+ * a risk that comes from other pods, such as API servers that share a zone. */
 struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by_node)
 {
     const struct ha_quorum quorum = ha_quorum_of(row);
