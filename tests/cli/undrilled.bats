@@ -38,7 +38,8 @@ load small_designs
         loadBalancer: {kind: machine}}'
     nines compare "$t/lb.yaml" --replicas 3,5 --survive node --precision 30% -v --charts "$t/c"
     says "Recommendation: run 3 nodes with a redundant load balancer"
-    says "Requirement to tolerate a node failure: not met."
+    expect_code 3
+    says "Requirement to tolerate a node failure: met only with the recommended changes."
     for chart in summary savings steps; do
         grep -F 'with a redundant load balancer' "$t/c/$chart.dat"
     done

@@ -34,7 +34,7 @@ has_five_embedded() {
 @test "an object names the design and the release" {
     nines place "$wrappers/argo-application.yaml"
     out_has "blue-vc-0"
-    is_read_as "blue: " "$wrappers/argo-application.yaml"
+    is_read_as "blue (current): " "$wrappers/argo-application.yaml"
 }
 
 @test "a fault inside a block of values has its place in the file" {
