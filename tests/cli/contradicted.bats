@@ -324,6 +324,18 @@ plane() {
     ends 2 "$t/plane.yaml" --set workloads.front.needs=3
 }
 
+@test "a judged Service that selects one pod is in doubt" {
+    for label in "statefulset.kubernetes.io/pod-name: kv-0" "apps.kubernetes.io/pod-index: '1'"; do
+        etcd 3 "$(rules kv)" | sed "2s,app: kv,$label," | file kv.yaml
+        ends 4 "$t/kv.yaml" --survive node
+    done
+    says "the Service kv selects only one"
+    ends 0 "$t/kv.yaml" --survive node --set workloads.kv.discovers=true
+    ends 3 "$t/kv.yaml" --survive node --set workloads.kv.needs=3
+    nines audit "$t/kv.yaml" --survive node "${quick[@]}"
+    expect_code 4
+}
+
 @test "only the listed members of a control plane's etcd count" {
     first=--initial-cluster=a=http://kv-0.kv:2380
     plane 0 http://kv:2379 "$first,b=http://kv-1.kv:2380,c=http://kv-2.kv:2380"

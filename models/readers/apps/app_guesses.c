@@ -408,14 +408,13 @@ static struct ha_guess guess_writes(struct ha_app *app, const struct ha_workload
 
 /* Such a client is down while that pod is, whatever the others do. Any node may have
  * the pod, so the cautious reading needs every pod. */
-void ha_app_doubt_named_pod(struct ha_app *app, const struct ha_app_part *client,
-                            const struct ha_app_part *part, const char *pod)
+static void doubt_one_pod(struct ha_app *app, const struct ha_app_part *client,
+                          const struct ha_app_part *part, const char *taken_words)
 {
     const struct ha_workload *w = &part->workload;
 
-    if (ha_read_bool(&app->in, client->correction, "discovers", false) || pod == NULL ||
-        pod[0] == '\0' || w->replicas < 2 ||
-        (part->store != NULL && part->store == client->store)) {
+    if (ha_read_bool(&app->in, client->correction, "discovers", false) ||
+        w->replicas < 2) {
         return;
     }
     const struct ha_program *p = ha_main_program(app->design, w);
@@ -424,12 +423,37 @@ void ha_app_doubt_named_pod(struct ha_app *app, const struct ha_app_part *client
         .workload = &client->workload,
         .taken = setting(app, client->workload.name, "discovers=true"),
         .other = all > 0 ? setting(app, w->name, TEXT("needs=%u", all)) : NULL,
-        .taken_words =
-            TEXT("finds all pods of %s (although its settings name only one)", w->name),
-        .other_words = TEXT("needs every pod of %s", w->name)};
+        .taken_words = taken_words,
+        .other_words = client == part ? "needs every pod"
+                                      : TEXT("needs every pod of %s", w->name)};
 
     if (ha_program_needs(p) < w->replicas) {
         ha_design_add_guess(app->design, guess);
+    }
+}
+
+void ha_app_doubt_named_pod(struct ha_app *app, const struct ha_app_part *client,
+                            const struct ha_app_part *part, const char *pod)
+{
+    if (pod != NULL && pod[0] != '\0' &&
+        (part->store == NULL || part->store != client->store)) {
+        doubt_one_pod(app, client, part,
+                      TEXT("finds all pods of %s (although its settings name only one)",
+                           part->workload.name));
+    }
+}
+
+/* The users of the judged Service are such a client if it selects one pod. They are in
+ * no manifest, so the workload stands for them. */
+static void doubt_selected_pod(struct ha_app *app, const struct ha_app_service *s)
+{
+    if (app->in.code == 0 && s != NULL &&
+        ha_app_selected_pod(s->object, NULL) != NULL &&
+        !ha_app_is_discovered(s->part[0])) {
+        doubt_one_pod(app, s->part[0], s->part[0],
+                      TEXT("is reached at any of its pods (although the Service %s "
+                           "selects only one)",
+                           s->name));
     }
 }
 
@@ -483,6 +507,7 @@ void ha_app_list_guesses(struct ha_app *app)
         design->n_guesses += ha_app_list_doubts(app, &all[design->n_guesses]);
     }
     SIM_CHECK(design->n_guesses <= MOST_GUESSES);
+    doubt_selected_pod(app, app->judged);
     for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
         for (const struct ha_app_mention *m = app->part[i].mention; m != NULL;
              m = m->next) {

@@ -187,18 +187,22 @@ const char *ha_app_selected_pod(const struct ha_yaml *service, const char *other
                         ha_yaml_text(index, otherwise));
 }
 
+bool ha_app_is_discovered(const struct ha_app_part *part)
+{
+    return part->known != NULL && ha_has_any(part->known->key, DISCOVERED);
+}
+
 /* Notes which pod an address names, by itself or by its Service's selector. A variable
  * or a range stands for several. So does a seed, which leads a client to the rest. */
 static void note_pod(const struct search *s, const struct ha_app_service *service,
                      const struct ha_host_name *host)
 {
-    const struct ha_product *product = service->part[0]->known;
     const char *pod = ha_app_selected_pod(
         service->object,
         sim_arena_strndup(s->app->in.arena, host->pod.text, host->pod.length));
     const bool is_seed = ha_has_word(host->key, "seed|*join|gossip|sentinel") ||
                          strstr(s->text->text, ":26379") != NULL ||
-                         (product != NULL && ha_has_any(product->key, DISCOVERED) &&
+                         (ha_app_is_discovered(service->part[0]) &&
                           strstr(s->text->text, "directConnection=true") == NULL);
     bool is_one = !is_seed && strpbrk(pod, "${") == NULL;
 

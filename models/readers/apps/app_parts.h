@@ -237,6 +237,8 @@ void ha_app_find_mentions(struct ha_app *app);
 /* If a Service selects exactly one pod by its name or index, returns that name or
  * index. Otherwise it returns `otherwise`. */
 const char *ha_app_selected_pod(const struct ha_yaml *service, const char *otherwise);
+/* Do the clients of its product learn the addresses of all pods from any one? */
+bool ha_app_is_discovered(const struct ha_app_part *part);
 /* Returns the image of the part's first container, or "". */
 const char *ha_app_image(const struct ha_app_part *part);
 /* Sorts the services into app->ranked. The services that users reach come first. */
