@@ -15,6 +15,8 @@
  *   - a required nodeAffinity on such nodes, whose labels are assumed too;
  *   - another selector of a Service. The old one may match labels that pods get while
  *     they run, such as a database's role, or pods that are not in the input;
+ *   - a looser PodDisruptionBudget for pods that are all needed. Such a budget may be
+ *     meant to hold each drain until somebody has chosen a time for the outage;
  *   - a key that only recent versions of an operator have;
  *   - fewer pods of a store, unless an operator moves their data first;
  *   - a first readiness probe for members that start or find each other only if they
@@ -33,10 +35,11 @@
 
 #include "models/design/object_keys.h"
 #include "models/design/reading_words.h"
-#include "models/lint/lint_pods.h"
+#include "models/lint/lint_budgets.h"
 #include "models/lint/migration.h"
 #include "models/lint/misplaced_volumes.h"
 #include "models/readers/apps/operators.h"
+#include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -160,6 +163,19 @@ static bool spreads_blindly(struct sim_arena *arena, const struct ha_design *run
            ha_lint_assumes_nodes(&(struct ha_lint){.design = running, .arena = arena});
 }
 
+/* Does the budget of this finding cover only a workload that can spare no pod? */
+static bool guards_needed_pods(struct sim_arena *arena, const struct ha_design *running,
+                               const struct ha_lint_finding *f)
+{
+    SIM_CHECK(f->workload < running->n_workloads);
+    struct ha_lint lint = {.design = running, .arena = arena};
+    const struct ha_lint_pods pods =
+        ha_lint_look_at(&lint, running->workload[f->workload]);
+
+    return ha_lint_spare_pods(&pods) == 0 &&
+           ha_lint_budget_of(&lint, &pods).n_pods == pods.workload->replicas;
+}
+
 const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
                         const struct ha_lint_finding *f)
 {
@@ -172,6 +188,11 @@ const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running
     if (f->rule == &ha_lint_rules[HA_LINT_empty_service]) {
         return "it redirects the Service, whose pods may get their labels while they "
                "run. First check that it has no endpoints";
+    }
+    if (f->rule == &ha_lint_rules[HA_LINT_blocked_drains] &&
+        guards_needed_pods(arena, running, f)) {
+        return TEXT("%s cannot spare a pod, so drains would then take it down",
+                    f->title);
     }
     for (uint32_t k = 0; why == NULL && k < f->n_fixes; k++) {
         const struct ha_workload *w = ha_blindly_scaled(running, f->fix[k]);

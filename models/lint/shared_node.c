@@ -10,7 +10,7 @@
  * a pod wait for a drained node, instead of leaving the pods on too few nodes. Below
  * minDomains, the scheduler allows only one pod on each node. If a drained node has
  * several, the first stays Pending and a PodDisruptionBudget holds the rest, so the
- * drain never ends. Only a quorum is worth that.
+ * drain never ends. The fix has no minDomains then.
  * Both need nodes that are known to exist, so assumed nodes get another rule. Nodes
  * that an autoscaler can add count only if today's are too few to tolerate a failure.
  */
@@ -77,7 +77,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         const uint32_t n_domains = enough < n_nodes ? enough : n_nodes;
         const bool stops_drains = n > seats.n_nodes && n_domains == seats.n_nodes;
 
-        if (n_domains > 1 && (!stops_drains || pods->quorum != NULL)) {
+        if (n_domains > 1 && !stops_drains) {
             ha_lint_fix(lint, "%s.minDomains=%u", path, n_domains);
         }
     }

@@ -49,6 +49,29 @@ write() { nines lint "$@" --no-price --write --fail-on never && expect_code 0; }
     expect_code 0
 }
 
+@test "a rule for more members than nodes lets a drain end" {
+    host few a 3
+    etcd 5 "" | file a.yaml
+    write "$t/a.yaml" -f "$t/few.yaml" --rules shared-node
+    grep -q DoNotSchedule "$t/a.yaml"
+    refute grep minDomains "$t/a.yaml"
+}
+
+@test "a budget that holds the drain of a needed pod is loosened only with --step" {
+    for n_members in 1 2 3; do
+        etcd "$n_members" "" | file a.yaml
+        pdb kv
+        sed -i 's/maxUnavailable: 1/maxUnavailable: 0/' "$t/pdb.yaml"
+        write "$t/a.yaml" -f "$t/pdb.yaml" --rules blocked-drains
+        if [ "$n_members" -lt 3 ]; then
+            out_has "No fix changes a file"
+            follow
+            grep -F "Risk: kv cannot spare a pod" "$t/pdb.yaml"
+        fi
+        grep -q "maxUnavailable: 1" "$t/pdb.yaml"
+    done
+}
+
 @test "a rule that needs nodes or zones from the autoscaler waits for --step" {
     while read -r rule keys; do
         file host.yaml <<<"{kind: Host, $keys}"
