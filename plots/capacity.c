@@ -225,7 +225,11 @@ static void put_words(struct drawing *d)
 {
     const struct ha_capacity_decision *all = d->decision;
     const char *type = common_type(all);
+    bool is_autoscaled = false;
 
+    for (uint32_t i = 0; i < all->n; i++) {
+        is_autoscaled |= ha_alternative_is_autoscaled(&all->row[i]);
+    }
     if (d->chart->shape != PLOT_SLIDE) {
         plot_title(d->chart, d->has_costs ? "Cost of the nodes needed" : "Nodes needed",
                    NULL);
@@ -235,11 +239,12 @@ static void put_words(struct drawing *d)
     plot_foot(
         d->chart,
         plot_words(
-            "%sThe counts %s%s%shave %s.",
+            "%sThe counts %s%s%shave %s.%s",
             all->starred != NULL ? "* The failure may still cause downtime. " : "",
             type != NULL ? "are for " : "", type != NULL ? ha_short(type, 24).s : "",
             type != NULL ? " nodes, and " : "",
-            ha_margin_words(&all->focus->variant->target->design.host).s)
+            ha_margin_words(&all->focus->variant->target->design.host).s,
+            is_autoscaled ? " They rely on the autoscaler after a failure." : "")
             .s);
 }
 

@@ -26,18 +26,27 @@ static const char *advised_words(struct sim_arena *arena,
                                   a->n_advised_nodes);
 }
 
+/* The slides before have ordered the nodes of the current design. */
 struct plot_lead cli_report_slide_lead(struct sim_arena *arena,
                                        const struct cli_report_answer *a)
 {
     const struct ha_summary *s = a->compared.decision->summary;
     const struct ha_design *design = &s->recommended->row->finding.target->design;
+    const uint32_t n_before = s->current->row->finding.target->design.host.n_nodes;
+    const char *nodes = sim_arena_printf(arena, ", simulated on %u nodes.%s", n_before,
+                                         advised_words(arena, a));
 
+    if (design->host.n_nodes != n_before) {
+        nodes = sim_arena_printf(
+            arena, ". The recommended design takes %u nodes instead of %u.",
+            a->n_advised_nodes > 0 ? a->n_advised_nodes : design->host.n_nodes,
+            n_before);
+    }
     return (struct plot_lead){sim_arena_printf(arena, "For each %s: %s",
                                                design->nouns.tenant, s->brief_action),
-                              .subtitle = sim_arena_printf(
-                                  arena, "Each row is one %s, simulated on %u nodes.%s",
-                                  design->nouns.tenant, design->host.n_nodes,
-                                  advised_words(arena, a))};
+                              .subtitle =
+                                  sim_arena_printf(arena, "Each row is one %s%s",
+                                                   design->nouns.tenant, nodes)};
 }
 
 void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *a)

@@ -167,10 +167,12 @@ static void note_host(struct ha_target *target)
     } else if (is_empty && !host->is_dedicated) {
         const bool has_daemons =
             ha_yaml_at(host->node->object, "status." HA_HELD_BY_DAEMONS) != NULL;
+        const uint32_t n_zones =
+            host->n_nodes < host->n_zones ? host->n_nodes : host->n_zones;
 
         NOTE(ha_assumed(HA_MAJOR, "%u %sempty node%s in %u zone%s", host->n_nodes,
                         has_daemons ? "otherwise " : "", host->n_nodes == 1 ? "" : "s",
-                        host->n_zones, host->n_zones == 1 ? "" : "s"),
+                        n_zones, n_zones == 1 ? "" : "s"),
              "the host's nodes are taken as empty: add --set host.usage=60%% if other "
              "pods use them");
     }

@@ -117,6 +117,9 @@ void ha_capacity_word(struct ha_capacity_decision *d, struct sim_arena *arena);
 /* Fills the lines and the notes (capacity_lines.c). */
 void ha_capacity_list_lines(struct ha_capacity_decision *d, struct sim_arena *arena);
 
+/* Does any count of a row rely on nodes that the autoscaler adds after a failure? */
+bool ha_alternative_is_autoscaled(const struct ha_alternative *row);
+
 /* Returns what the answer assumes or leaves out. Unless `names_flags` is set, the
  * briefs that are made here name no flag (capacity_notes.c). */
 struct ha_notes ha_capacity_notes(struct sim_arena *arena,

@@ -127,8 +127,7 @@ static void note_drains(struct noter *n)
     }
 }
 
-/* Does any count of a row rely on nodes that the autoscaler adds after a failure? */
-static bool is_autoscaled(const struct ha_alternative *row)
+bool ha_alternative_is_autoscaled(const struct ha_alternative *row)
 {
     const struct ha_capacity *first = row->point != NULL ? row->point : row->c;
     const uint32_t n = row->point != NULL ? row->variant->growth->n_points : 1;
@@ -156,7 +155,7 @@ static void note_failures(struct noter *n, const struct ha_alternative *row)
         note(n, ASSUMED("the verdict takes spot nodes to fail one by one"),
              "nines compare --vary spot=0%,50% shows the downtime of spot nodes");
     }
-    if (is_autoscaled(row)) {
+    if (ha_alternative_is_autoscaled(row)) {
         note(n, ASSUMED("the autoscaler adds nodes after a failure"), NULL);
     }
     if (n->c->fleet.scale_up_s >= 0 && !r->fits) {

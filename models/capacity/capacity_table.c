@@ -153,7 +153,8 @@ static const char *pool_count(struct sim_arena *arena, const struct ha_capacity 
     if (r == HA_RESERVE_ZONE && size->pool[i].is_stranded) {
         return "never";
     }
-    return TEXT("%u%s", size->pool[i].n_nodes, size->is_tolerant ? "" : "*");
+    return TEXT("%u%s", size->pool[i].n_nodes,
+                size->is_tolerant || size->pool[i].n_nodes == 0 ? "" : "*");
 }
 
 static void fill_pool(const char **cell, struct sim_arena *arena,

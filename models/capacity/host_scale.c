@@ -28,6 +28,17 @@ static int32_t in_zone(const struct ha_pool *p, double (*pick)(double, double))
     return (int32_t)n;
 }
 
+/* If a pool's zones differ by one node, its first step down only makes them equal. The
+ * settings fill the smaller zones up first, which must raise no autoscaler's limit. */
+static bool shrinks_to_even(const struct ha_pool *p)
+{
+    const int32_t most = in_zone(p, fmax);
+
+    return most == in_zone(p, fmin) + 1 &&
+           (!p->has_autoscaler ||
+            (int32_t)p->n_most >= most * __builtin_popcountll(p->zones));
+}
+
 /* whatIf.nodes gives all zones equally many workers. That suits unless the workers are
  * several pools, or an order by pool would then take nodes out of the largest zone.
  * Nor does it suit if addNodes or minNodes names the workers, as these act after it. */
@@ -126,7 +137,7 @@ struct ha_settings ha_host_scale_settings(struct sim_arena *arena,
     const struct ha_host *host = &s->design->host;
     const double each = host->workers.n / fmax(s->n_worker_zones, 1);
     struct ha_settings settings = {
-        0, sim_arena_calloc(arena, s->pools->n + 4, sizeof(char *))};
+        0, sim_arena_calloc(arena, 2 * s->pools->n + 4, sizeof(char *))};
 
     /* Zones that differ today become equal. */
     const double n_nodes = steps[0] + (steps[0] > 0 ? floor(each) : ceil(each));
@@ -155,6 +166,9 @@ struct ha_settings ha_host_scale_settings(struct sim_arena *arena,
         (void)ha_yaml_int(ha_yaml_get(given, p->name), &n);
         if (!s->can_grow[c] || steps[c] == 0) {
             continue;
+        }
+        if (steps[c] < 0 && n == 0 && shrinks_to_even(p)) {
+            SET("host.whatIf.minNodes.%s=%d", key, in_zone(p, fmax));
         }
         if (steps[c] > 0 && n == 0 && in_zone(p, fmin) < in_zone(p, fmax)) {
             SET("host.whatIf.minNodes.%s=%d", key, in_zone(p, fmin) + steps[c]);

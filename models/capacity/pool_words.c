@@ -16,6 +16,8 @@
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 
+#define MOST_GROUP_CHARS 20 /* A slide would cut a longer list of pools off. */
+
 #define TEXT(...)  sim_arena_printf(arena, __VA_ARGS__)
 #define NAME(c, i) ha_pool_name(arena, &(c)->pools->pool[i])
 
@@ -36,15 +38,20 @@ const char *ha_pool_name(struct sim_arena *arena, const struct ha_pool *p)
 const char *ha_pool_group_name(struct sim_arena *arena, const struct ha_pools *all,
                                uint32_t i)
 {
-    const char *name = ha_pool_name(arena, &all->pool[i]);
+    const char *first = ha_pool_name(arena, &all->pool[i]);
+    const char *name = first;
+    uint32_t n_others = 0;
 
     for (uint32_t k = i + 1; k < all->n; k++) {
         if (all->pool[k].leader == i) {
+            n_others++;
             name = sim_arena_printf(arena, "%s + %s", name,
                                     ha_pool_name(arena, &all->pool[k]));
         }
     }
-    return name;
+    return n_others > 0 && strlen(name) > MOST_GROUP_CHARS
+               ? TEXT("%s + %u more", first, n_others)
+               : name;
 }
 
 const char *ha_pool_words(struct sim_arena *arena, const struct ha_pools *all,

@@ -9,7 +9,8 @@
 /* Returns the name to print for a pool. */
 const char *ha_pool_name(struct sim_arena *arena, const struct ha_pool *pool);
 
-/* Joins the names of the pools that leader i is sized with, as in "web-a + web-b". */
+/* Joins the names of the pools that leader i is sized with, as in "web-a + web-b".
+ * A long list becomes "search-a + 2 more". */
 const char *ha_pool_group_name(struct sim_arena *arena, const struct ha_pools *all,
                                uint32_t i);
 

@@ -67,11 +67,17 @@ const char *ha_node_type(const struct ha_yaml *object)
 
 const char *ha_node_pool_label(const struct ha_yaml *object)
 {
-    static const char *const labels[] = {
-        "eks.amazonaws.com/nodegroup",    "cloud.google.com/gke-nodepool",
-        "kubernetes.azure.com/agentpool", "agentpool",
-        "karpenter.sh/nodepool",          "kops.k8s.io/instancegroup",
-        "alpha.eksctl.io/nodegroup-name"};
+    static const char *const labels[] = {"eks.amazonaws.com/nodegroup",
+                                         "cloud.google.com/gke-nodepool",
+                                         "kubernetes.azure.com/agentpool",
+                                         "agentpool",
+                                         "karpenter.sh/nodepool",
+                                         "kops.k8s.io/instancegroup",
+                                         "alpha.eksctl.io/nodegroup-name",
+                                         "doks.digitalocean.com/node-pool",
+                                         "k8s.scaleway.com/pool-name",
+                                         "node-pool",
+                                         "nodepool"};
 
     for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++) {
         if (*ha_node_label(object, labels[i]) != '\0') {

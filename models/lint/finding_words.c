@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#include "models/design/host.h"
-
 const char *ha_step_name(struct sim_arena *arena, const char *pattern,
                          const char *title)
 {
@@ -24,10 +22,6 @@ const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *d
 
     if (f->rule == &ha_lint_rules[HA_LINT_even_members] && w->replicas == 2) {
         return ha_step_name(arena, "@ has two members, and needs both", w->title);
-    }
-    if (f->rule == &ha_lint_rules[HA_LINT_single_replica] &&
-        ha_host_has_one_node(&design->host)) {
-        return "the cluster has one node";
     }
     if (f->rule == &ha_lint_rules[HA_LINT_single_replica] && w->node != NULL) {
         return ha_step_name(arena, "@ has one node", w->title);

@@ -240,3 +240,43 @@ strays() {
     says 'Add 1 node to the pool gpu'
     says 'the pods in gpu have no node in a second zone'
 }
+
+@test "pools with unequal zones shrink to equal ones, so the cheaper alternative wins" {
+    # The pods request 15.2 CPUs. With 6 + 3 nodes, two of three zones have 19.5.
+    file eks.yaml <<<"{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig,
+  metadata: {name: c, region: us-east-1}, managedNodeGroups: [
+    {name: system, instanceType: m5.large, desiredCapacity: 3, minSize: 3},
+    {name: apps, instanceType: m5.xlarge, desiredCapacity: 5, minSize: 3}]}"
+    answers 3 '.decision.alternatives | map([.chosen, .cluster.nodes]) == [[false, 10], [true, 9]]' \
+        fleet "$BATS_TEST_TMPDIR/eks.yaml" --set host.usage=60% --vary zones=2,3
+}
+
+@test "the pools of a dump are named by a plain label too" {
+    for n in web-1 web-2 db-1 db-2; do
+        echo "--- {apiVersion: v1, kind: Node, metadata: {name: $n, labels: {node-pool: ${n%-*}}},
+  status: {allocatable: {cpu: 4, memory: 16Gi, pods: 110}}}"
+    done | file nodes.yaml
+    answers 0 '[.sizes[0].pools[].name] | sort == ["db", "web"]' \
+        fleet "$BATS_TEST_TMPDIR/nodes.yaml" --set host.usage=20%
+}
+
+@test "an order for a cluster of one node does not blame that node for an outage" {
+    eks "{$BATCH, desiredCapacity: 1}, {name: idle, desiredCapacity: 0, taints: [{key: a, effect: NoSchedule}]}" 1 1
+    file one.yaml <<<'{sync: {toHost: {ingresses: {enabled: true}}}}'
+    nines fleet "$BATS_TEST_TMPDIR/one.yaml" -f "$BATS_TEST_TMPDIR/eks.yaml" --tenants 2 --years 0.1 --method crude
+    says "outage: the control plane has one replica"
+    says "idle m5.large - 0 0 0 "
+    says "1 otherwise empty node in 1 zone"
+}
+
+@test "a slide says that its counts rely on the autoscaler, and shortens a long list of pools" {
+    local slides=$BATS_TEST_TMPDIR/slides
+
+    eks "{$BATCH, desiredCapacity: 3, maxSize: 9, $SCALES}" 6 3
+    nines fleet "${files[@]}" --charts "$slides"
+    grep -q 'They rely on the autoscaler' "$slides/capacity.svg"
+    eks "{$BATCH}, $(printf '{name: search-%s, desiredCapacity: 1, availabilityZones: [eu-west-1%s]},' a a b b c c)" 3 1
+    nines fleet "${files[@]}" --charts "$slides"
+    grep -qF 'search-a + 2 more' "$slides/capacity.svg"
+    refute grep -q autoscaler "$slides/capacity.svg"
+}

@@ -155,3 +155,13 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     texts "$t/summary.dat" | head -1 | grep -x 'Keep 1 replica'
     texts "$t/summary.dat" | grep -x 'The recommended design meets the SLO of 99%.'
 }
+
+@test "the slides of a fleet say if the recommended design takes other nodes than the order" {
+    t=$BATS_TEST_TMPDIR
+    file one.yaml <<<'{sync: {toHost: {ingresses: {enabled: true}}}}'
+    file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b],
+  nodePools: [{count: 2, capacity: {cpu: 4, memory: 16Gi}}]}'
+    nines report "$t/one.yaml" -f "$t/host.yaml" --tenants 2 --survive zone --years 2 --method biased -j 1 \
+        -O "$t/page.html" --charts "$t"
+    texts "$t/summary.dat" | grep 'The recommended design takes 6 nodes instead of 4'
+}

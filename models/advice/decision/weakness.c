@@ -145,6 +145,10 @@ static void find_cause(const struct ha_decision *d, struct ha_weakness *w)
         return;
     }
     w->why = ha_weakness_words(d->arena, lint->design, w->finding);
+    if (w->finding->rule == &ha_lint_rules[HA_LINT_single_replica] &&
+        ha_host_has_one_node(&lint->design->host)) {
+        w->why = "the cluster has one node";
+    }
     if (!has_cure) {
         w->why = sim_arena_printf(d->arena, "%s, among other causes", w->why);
     } else if (n_causes > 1) {

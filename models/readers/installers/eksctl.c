@@ -90,7 +90,8 @@ static void add_usual_zones(struct eks *e, struct ha_yaml *list, bool is_private
     const bool has_two =
         strcmp(region, "us-east-1") == 0 || strcmp(region, "us-west-1") == 0;
 
-    ha_draft_assume_as(&e->d, ha_assumed(HA_MAJOR, "%d zones", has_two ? 2 : 3),
+    ha_draft_assume_as(&e->d,
+                       ha_assumed(HA_MAJOR, "eksctl's %d zones", has_two ? 2 : 3),
                        has_two ? "two zones, as eksctl chooses in this region"
                                : "three zones, as eksctl chooses");
     for (const char *letter = has_two ? "ab" : "abc"; *letter != '\0'; letter++) {
