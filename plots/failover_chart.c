@@ -10,7 +10,7 @@
  */
 #include <math.h>
 
-#include "models/advice/words/decision_summary.h"
+#include "models/advice/words/slide_words.h"
 #include "models/drills/failover_phases.h"
 #include "plots/shown_designs.h"
 #include "plots/time_axis.h"
@@ -108,24 +108,15 @@ static struct ha_name pause_words(const struct plot_designs *d,
                             : words;
 }
 
-/* Does the service pause because another pod must take over from a leader? */
-static bool loses_leader(const struct ha_advice_row *row)
-{
-    const struct ha_figure *pause = &row->outcomes.of[HA_OUTCOME_SERVICE_PAUSE];
-
-    return pause->is_failover && pause->is_leader;
-}
-
 /* The title has the service's pause, and then its partial failure or else the pause of
  * the controllers. */
 static void put_title(const struct plot_designs *d, struct plot_chart *chart)
 {
-    const struct ha_figure *pause = &d->advised->outcomes.of[HA_OUTCOME_SERVICE_PAUSE];
-    const bool has_restart =
-        d->advised->failover->wait[HA_OUTCOME_SERVICE_PAUSE].has_restart;
-    const bool has_leader =
-        loses_leader(d->advised) &&
-        (!differs(d, HA_OUTCOME_SERVICE_PAUSE) || loses_leader(d->before));
+    const enum ha_outcome_kind k = HA_OUTCOME_SERVICE_PAUSE;
+    const struct ha_figure *pause = &d->advised->outcomes.of[k];
+    const char *condition =
+        ha_pause_condition(d->advised, k, differs(d, k) ? d->before : d->advised);
+    struct ha_name subtitle = {""};
     struct ha_name more = {""};
 
     if (ha_has_partial_failure(pause)) {
@@ -135,12 +126,17 @@ static void put_title(const struct plot_designs *d, struct plot_chart *chart)
     } else if (pause_s(d->advised, HA_OUTCOME_CONTROL_PAUSE) > 0) {
         more = plot_words(", and %s", pause_words(d, HA_OUTCOME_CONTROL_PAUSE).s);
     }
-    plot_title(chart,
-               plot_words("If %s node fails, %s%s",
-                          has_leader ? "a leader's" : "the worst",
-                          pause_words(d, HA_OUTCOME_SERVICE_PAUSE).s, more.s)
-                   .s,
-               has_restart ? "These times hold if the node restarts." : NULL);
+    /* The other bars may be those of a node, so the title cannot name the database. */
+    if (ha_is_database_failover(d->advised, k)) {
+        condition = HA_WORST_NODE_FAILS;
+        subtitle =
+            plot_words("The API's pause of %s is the external database's own failover.",
+                       ha_pause_text(pause->typical_s).s);
+    } else if (d->advised->failover->wait[k].has_restart) {
+        subtitle = plot_words("These times hold if the node restarts.");
+    }
+    plot_title(chart, plot_words("%s, %s%s", condition, pause_words(d, k).s, more.s).s,
+               subtitle.s[0] != '\0' ? subtitle.s : NULL);
     plot_foot(chart, "Median times, each for the node that matters most.");
 }
 

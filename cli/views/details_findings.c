@@ -83,10 +83,7 @@ static const char *state_words(struct cli_document *doc, const struct ha_step *s
         step->state > HA_STEP_REFUSED) {
         return NULL;
     }
-    return TEXT(step->state < HA_STEP_HARMFUL
-                    ? "Optional: %s. It is not in the patch, because %s."
-                    : "Not recommended: %s, because %s.",
-                step->name, step->why_not);
+    return cli_why_not_words(doc, step);
 }
 
 static void add_line(struct cli_document *doc, const char *text)

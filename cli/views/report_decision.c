@@ -46,8 +46,8 @@ static void add_terms(struct cli_document *doc, const struct ha_decision *decisi
     if (decision->weakness != NULL) {
         cli_add(doc,
                 " \"Stays up\" means that %s loses no majority and no last replica; a "
-                "failover of seconds may happen. A risk is the share of pod "
-                "placements in which it goes down.",
+                "failover of seconds may happen. A risk is the share of the "
+                "simulated failures that take it down.",
                 decision->summary->subject);
     }
     if (cli_shows_recovery(decision)) {

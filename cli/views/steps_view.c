@@ -189,6 +189,19 @@ static void add_saved_requests(struct cli_document *doc, const struct ha_decisio
     }
 }
 
+/* A step for another service, such as DNS, does no harm, and a Warning may name it. */
+const char *cli_why_not_words(struct cli_document *doc, const struct ha_step *step)
+{
+    const bool is_optional =
+        step->state < HA_STEP_HARMFUL ||
+        (step->state == HA_STEP_NOT_WORTH && step->service != NULL);
+
+    return cli_text(doc,
+                    is_optional ? "Optional: %s. It is not in the patch, because %s."
+                                : "Not recommended: %s, because %s.",
+                    step->name, step->why_not);
+}
+
 static void add_reasons(struct cli_document *doc, const struct ha_decision *d)
 {
     uint32_t n = 0;
@@ -198,12 +211,7 @@ static void add_reasons(struct cli_document *doc, const struct ha_decision *d)
 
         n += is_row;
         if (is_row && (step->state == HA_STEP_HARMFUL || doc->has_detail)) {
-            cli_add_sentence(
-                doc, cli_text(doc,
-                              step->state < HA_STEP_HARMFUL
-                                  ? "Optional: %s. It is not in the patch, because %s."
-                                  : "Not recommended: %s, because %s.",
-                              step->name, step->why_not));
+            cli_add_sentence(doc, cli_why_not_words(doc, step));
         }
     }
 }

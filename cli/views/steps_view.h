@@ -10,6 +10,9 @@
  * if no step was tried. */
 void cli_add_path(struct cli_document *doc, const struct ha_decision *decision);
 
+/* Returns the sentence that says why a step is not advised. */
+const char *cli_why_not_words(struct cli_document *doc, const struct ha_step *step);
+
 /* Adds the settings to change by hand, and the command that applies the other advised
  * steps. */
 void cli_add_apply_command(struct cli_document *doc,

@@ -11,7 +11,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         (pods->quorum->copies.group == NULL ||
          pods->quorum->copies.membership == HA_MEMBERS_SHRINK)) {
         ha_lint_add(lint, pods->replicas,
-                    "%u %s members tolerate the failure of %u, as %u members would", n,
+                    "%u %s members tolerate the failure of %u, as %u would", n,
                     pods->quorum->name, pods->spare, n - 1);
         ha_lint_fix_replicas(lint, pods, n < 6 ? n + 1 : n - 1);
     }

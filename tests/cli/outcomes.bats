@@ -22,6 +22,20 @@ short=(--years 2 --method crude -j 1)
     refute grep ^Failover <<<"$out"
 }
 
+@test "an external database's failover is no leader's, and a lesser cause is no headline" {
+    t=$BATS_TEST_TMPDIR
+    file db.yaml <<<'controlPlane:
+  backingStore: {database: {external: {enabled: true, dataSource: "postgres://db.example.com/v"}}}
+  statefulSet: {highAvailability: {replicas: 3}}'
+    nines run "$t/db.yaml" --precision 20% -v --charts "$t/c"
+    out_has "Recommendation: keep the design"
+    grep -E '^Failover +If the database fails over, the API pauses for 85 s\.$' <<<"$out"
+    grep "85 s is the external database's own failover" "$t/c/failover.dat"
+    out_has "Optional: run 2 replicas of CoreDNS."
+    nines run "$t/db.yaml" --precision 20% --set catalog.change.outage.rate=0.01/y
+    out_has "investigate external database, the largest cause of downtime"
+}
+
 @test "trace gives the requests that fail without a pause" {
     nines trace $guide --do "node-crash=etcd follower" -o json
     jq -e 'INDEX(.measures[]; .name) | .["api-read"].value_s == 0 and

@@ -165,3 +165,11 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
         -O "$t/page.html" --charts "$t"
     texts "$t/summary.dat" | grep 'The recommended design takes 6 nodes instead of 4'
 }
+
+@test "a slide that keeps a design beside a missed SLO names its single point of failure" {
+    t=$BATS_TEST_TMPDIR
+    nines compare configs/designs/single-replica.yaml --vary store=database.embedded,etcd.deploy \
+        --slo 99.99 --precision 30% -j 1 --charts "$t"
+    expect_code 3
+    texts "$t/summary.dat" | grep '^No design meets the SLO of 99.99%. Single point of failure: '
+}

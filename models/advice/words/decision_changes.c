@@ -36,7 +36,7 @@ static const char *const purpose_of[HA_N_LINT_RULES] = {
     [HA_LINT_empty_service] = "requests arrive",
     [HA_LINT_broken_link] = "requests arrive",
     [HA_LINT_blocked_drains] = "node upgrades finish",
-    [HA_LINT_no_budget] = "drains are safe",
+    [HA_LINT_no_budget] = "drains stop fewer pods at once",
     [HA_LINT_quorum_budget] = "drains keep the quorum",
     [HA_LINT_slow_takeover] = "failovers are faster"};
 

@@ -113,10 +113,14 @@ static const char *no_step_words(const struct ha_decision *d, struct ha_summary 
         return "keep the design";
     }
     if (!d->aside.is_near_floor && d->aside.avoidable_s > 0) {
-        return d->aside.cause == NULL
-                   ? "simulate longer before you decide"
-                   : TEXT("investigate %s, the largest avoidable cause of downtime",
-                          ha_short(ha_cause_plural(d->aside.cause), 48).s);
+        if (d->aside.cause == NULL) {
+            return "simulate longer before you decide";
+        }
+        /* A lesser cause would contradict the slide that names the largest one. */
+        return d->aside.cause == ha_focus(&d->row[d->chosen].finding)->cause[0].name
+                   ? TEXT("investigate %s, the largest cause of downtime",
+                          ha_short(ha_cause_plural(d->aside.cause), 48).s)
+                   : "keep the design";
     }
     if (now->row->judgement.all != HA_SLO_MET ||
         now->row->tolerates == HA_SURVIVES_NONE) {

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "models/advice/words/decision_words.h"
+#include "models/advice/words/slide_words.h"
 
 #define ETCD_ELECTION_S 1.0 /* the default of --election-timeout */
 
@@ -22,9 +23,35 @@ static struct ha_outcome_name name_of(const struct ha_advice_row *row,
                            ha_focus(&row->finding)->name);
 }
 
-static const char *if_it_fails(bool is_leader)
+/* A pause without a drill is that of a system outside the cluster. */
+bool ha_is_database_failover(const struct ha_advice_row *row, enum ha_outcome_kind kind)
 {
-    return is_leader ? "If a leader's node fails" : "If the worst node fails";
+    return row->outcomes.of[kind].is_failover && row->outcomes.of[kind].seed == 0 &&
+           row->finding.target->design.vcluster.store ==
+               &ha_stores[HA_STORE_DATABASE_EXTERNAL];
+}
+
+/* A partial failure always comes from a node of the cluster, and never from the
+ * database. */
+const char *ha_pause_condition(const struct ha_advice_row *row,
+                               enum ha_outcome_kind kind,
+                               const struct ha_advice_row *other)
+{
+    const struct ha_figure *own = &row->outcomes.of[kind];
+    const struct ha_figure *theirs = &other->outcomes.of[kind];
+    const bool is_database = ha_is_database_failover(row, kind);
+
+    if (is_database != ha_is_database_failover(other, kind)) {
+        return HA_WORST_NODE_FAILS;
+    }
+    if (is_database) {
+        return ha_has_partial_failure(own) ? HA_WORST_NODE_FAILS
+                                           : "If the database fails over";
+    }
+    return own->is_failover && own->is_leader && theirs->is_failover &&
+                   theirs->is_leader
+               ? "If a leader's node fails"
+               : HA_WORST_NODE_FAILS;
 }
 
 /* ---- the Failover line ---- */
@@ -87,9 +114,9 @@ const char *ha_failover_line(const struct ha_decision *d,
     }
     if (!pause->is_failover ||
         layout->form[HA_COLUMN_OUTCOME + (unsigned)k] != HA_FORM_NONE) {
-        return partial != NULL ? TEXT("%s, %s.", if_it_fails(false), partial) : NULL;
+        return partial != NULL ? TEXT("%s, %s.", HA_WORST_NODE_FAILS, partial) : NULL;
     }
-    return TEXT("%s, %s %s%s%s.", if_it_fails(pause->is_leader),
+    return TEXT("%s, %s %s%s%s.", ha_pause_condition(row, k, row),
                 name_of(row, k).clause.s, ha_outcome_text(&row->outcomes, k).s,
                 partial != NULL ? "; " : "", partial != NULL ? partial : "");
 }
@@ -122,7 +149,7 @@ const char *ha_tiebreak_words(const struct ha_decision *d)
     if (ha_outcome_rows[k].service == HA_NO_PAUSE && k != HA_OUTCOME_ELECTION) {
         return ha_capital(d->arena, text);
     }
-    return TEXT("%s, %s", if_it_fails(lost->outcomes.of[k].is_leader), text);
+    return TEXT("%s, %s", ha_pause_condition(lost, k, won), text);
 }
 
 /* Returns the reason in parentheses if a varied setting is known to have no

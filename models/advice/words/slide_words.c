@@ -96,10 +96,16 @@ static const char *doubt_words(struct sim_arena *arena, const struct ha_decision
 
 const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d)
 {
-    const char *text =
-        ha_join(arena, ha_verdict_words(arena, d), doubt_words(arena, d));
+    const struct ha_table_row *r = d->summary->recommended;
+    const char *verdict = ha_verdict_words(arena, d);
+    const char *more = doubt_words(arena, d);
+    const bool stays_frail = r->is_current && r->row->tolerates == HA_SURVIVES_NONE &&
+                             r->row->judgement.all == HA_SLO_MISSED;
 
-    return text != NULL ? text : d->summary->reason.plain;
+    if (more == NULL && (verdict == NULL || stays_frail)) {
+        more = d->summary->reason.plain;
+    }
+    return ha_join(arena, verdict, more);
 }
 
 /* The nodes are named only if all rows have as many of them. */

@@ -6,6 +6,8 @@
 
 #include "models/advice/words/decision_summary.h"
 
+#define HA_WORST_NODE_FAILS "If the worst node fails"
+
 /* Returns the recommendation with its fixes counted, such as "keep 3 replicas, and make
  * 3 fixes". The headline must name a step. `remedy` and `design` are what it says
  * before that step, and each may be NULL. */
@@ -15,9 +17,20 @@ const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary
 /* Returns what the switch to the recommended design brings, for the slide `changes`. */
 const char *ha_switch_words(const struct ha_decision *d, const struct ha_summary *s);
 
-/* Returns the text below the first slide's title: the verdict on the requirements and a
- * doubt about the input, or else the screen's second line. It may be NULL. */
+/* Returns the text below the first slide's title, or NULL: the verdict on the
+ * requirements and a doubt about the input. Without a doubt, the screen's second line
+ * stands in for a verdict, or explains the miss of a design that tolerates nothing. */
 const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d);
+
+/* Is this pause the failover of an external database, and not the loss of a node? */
+bool ha_is_database_failover(const struct ha_advice_row *row,
+                             enum ha_outcome_kind kind);
+
+/* Returns the words that begin a sentence on the pauses of two rows, such as "If a
+ * leader's node fails". For one row, pass it twice. The screen uses them too. */
+const char *ha_pause_condition(const struct ha_advice_row *row,
+                               enum ha_outcome_kind kind,
+                               const struct ha_advice_row *other);
 
 /* Returns a sentence that says whose downtime a slide shows, and on which nodes. */
 const char *ha_basis_words(struct sim_arena *arena, const struct ha_decision *d);
