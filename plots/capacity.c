@@ -2,9 +2,10 @@
 /*
  * Draws a decision on capacity: its title, and one picture.
  *
- * A growing load gets a line for each alternative, or else for each pool, because a
- * total would hide the pool that is full. Today's nodes are dashed levels, and the area
- * in which they are too few is shaded. Node types are compared by their cost.
+ * A growing load gets a line for each alternative, or else for each pool that must
+ * grow, because a total would hide the pool that is full. Today's nodes are dashed
+ * levels, and the area in which they are too few is shaded. Node types are compared by
+ * their cost.
  *
  * For a single load, the picture is a table of the nodes by zone (node_sets.c). Only a
  * page, which has the screen's table too, shows the loads around it instead.
@@ -25,7 +26,7 @@
 /* What stands at the right end of a line. */
 struct label {
     double y;
-    struct ha_name name, cost;
+    struct ha_name text;
     unsigned color;
 };
 
@@ -50,16 +51,22 @@ static double x_px(const struct drawing *d, double x)
 
 /* ---- lines ---- */
 
-static void add_label(struct drawing *d, const char *name, uint32_t n_nodes, double usd,
-                      unsigned color)
+/* A label has one line, so that its neighbours do not push it far from its height. It
+ * gives the count at the right end; or, unless `n_first` is 0, at both ends. */
+static void add_label(struct drawing *d, const char *name, uint32_t n_first,
+                      uint32_t n_nodes, double usd, unsigned color)
 {
     const bool is_phone = d->chart->shape == PLOT_PHONE;
-    const struct label label = {
-        d->has_costs ? usd : n_nodes,
-        plot_words("%s: %u%s", ha_short(name, is_phone ? 13 : 34).s, n_nodes,
-                   d->has_costs && !is_phone ? " nodes" : ""),
-        plot_words("%s%s", usd > 0 ? ha_money(usd).s : "", usd > 0 ? "/mo" : ""),
-        color};
+    const struct ha_name who = ha_short(name, is_phone ? 13 : 34);
+    const char *unit = d->has_costs && !is_phone ? " nodes" : "";
+    struct label label = {d->has_costs ? usd : n_nodes,
+                          plot_words("%s: %u%s", who.s, n_nodes, unit), color};
+
+    if (n_first > 0 && n_first < n_nodes) {
+        label.text = plot_words("%s: %u to %u", who.s, n_first, n_nodes);
+    } else if (usd > 0 && d->chart->shape == PLOT_SLIDE) {
+        label.text = plot_words("%s (%s/mo)", label.text.s, ha_money(usd).s);
+    }
     uint32_t at = d->n_labels++;
 
     for (; at > 0 && d->label[at - 1].y > label.y; at--) {
@@ -79,12 +86,11 @@ static void put_point(struct drawing *d, double x, uint32_t n_tenants,
     }
 }
 
-/* What a line shows of each load: one pool, or else all nodes for a reserve. */
+/* What a line shows of each load: one pool, or else all nodes. */
 struct series {
     const char *name;
     const struct ha_capacity *point;
     unsigned color;
-    enum ha_reserve reserve;
     uint32_t pool;
 };
 
@@ -104,7 +110,7 @@ static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
                                       const struct ha_capacity *c)
 {
     struct ha_nodes_needed size =
-        d->decision->n > 1 ? *ha_capacity_least(c) : c->needed[s.reserve];
+        d->decision->n > 1 ? *ha_capacity_least(c) : c->needed[d->g->aim];
 
     if (d->has_pools && size.n > 0) {
         size.n = count_group(c->pools, size.pool, s.pool);
@@ -113,12 +119,15 @@ static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
     return size;
 }
 
-/* With all steps, each has its first and its last count. */
+/* With all steps, each has its first and its last count. If a slide's title asks for
+ * nodes today, the label also has the count at which the line begins. */
 static void put_line(struct drawing *d, struct series s)
 {
     const struct ha_growth *g = d->g;
     const struct ha_capacity *last = &s.point[g->n_points - 1];
     const struct ha_nodes_needed end = size_at(d, s, last);
+    const bool is_due = d->chart->shape == PLOT_SLIDE && d->decision->n == 1 &&
+                        d->decision->order != NULL;
 
     if (end.n == 0) {
         return;
@@ -145,7 +154,7 @@ static void put_line(struct drawing *d, struct series s)
               plot_words("%s%s%s", s.name, end.is_tolerant ? "" : "*",
                          d->has_costs && end.is_price_estimate ? " (est.)" : "")
                   .s,
-              end.n, s.reserve == g->aim ? end.usd_month : 0, s.color);
+              is_due ? size_at(d, s, s.point).n : 0, end.n, end.usd_month, s.color);
 }
 
 static void put_level(struct drawing *d, const char *name, uint32_t n_nodes, double usd,
@@ -155,21 +164,20 @@ static void put_level(struct drawing *d, const char *name, uint32_t n_nodes, dou
     fprintf(d->chart->gp,
             "levels = levels . \" %g\"\nlevel_colors = level_colors . \" #%06X\"\n",
             d->level, color);
-    add_label(d, name, n_nodes, usd, color);
+    add_label(d, name, 0, n_nodes, usd, color);
 }
 
-/* The pools that must grow have the first turn. */
+/* Draws the pools that must grow. The others get their turn only if there is none. */
 static void put_pool_lines(struct drawing *d)
 {
     const struct ha_capacity *last = &d->g->point[d->g->n_points - 1];
     const uint32_t n = last->pools->n;
 
-    for (uint32_t k = 0; k < 2 * n && d->n_lines < MOST_POOLS; k++) {
+    for (uint32_t k = 0; k < 2 * n && d->n_lines < (k == n ? 1 : MOST_POOLS); k++) {
         const uint32_t i = k < n ? k : k - n;
         const uint32_t today = count_group(last->pools, last->use, i);
         const struct series s = {ha_pool_group_name(&d->arena, last->pools, i),
-                                 d->g->point, plot_line_color(d->n_lines), d->g->aim,
-                                 i};
+                                 d->g->point, plot_line_color(d->n_lines), i};
 
         if ((size_at(d, s, last).n > today) == (k < n) && size_at(d, s, last).n > 0) {
             put_line(d, s);
@@ -189,19 +197,18 @@ static void put_lines(struct drawing *d)
         put_pool_lines(d);
         return;
     }
-    for (uint32_t i = 0; all->n > 1 && i < all->n; i++) {
-        if (all->row[i].size.n > 0) {
-            put_line(d, (struct series){all->row[i].name, all->row[i].point,
-                                        plot_line_color(i), g->aim, 0});
-        }
-    }
     if (all->n == 1) {
-        put_line(d, (struct series){ha_reserve_name(&d->arena, today, g->aim), g->point,
-                                    CHART_GOOD, g->aim, 0});
+        const char *aim = ha_reserve_name(&d->arena, today, g->aim);
+
+        put_line(d, (struct series){all->starred != NULL ? "needed" : aim, g->point,
+                                    CHART_GOOD, 0});
     }
-    if (all->n == 1 && d->has_months && g->aim != HA_RESERVE_FIT) {
-        put_line(d,
-                 (struct series){"minimum", g->point, CHART_QUIET, HA_RESERVE_FIT, 0});
+    for (uint32_t i = 0; all->n > 1 && i < all->n; i++) {
+        const struct ha_alternative *row = &all->row[i];
+
+        if (row->size.n > 0) {
+            put_line(d, (struct series){row->name, row->point, plot_line_color(i), 0});
+        }
     }
     put_level(d, "today", today->n_nodes, g->today.today_usd_month, CHART_INK);
 }
@@ -236,16 +243,15 @@ static void put_words(struct drawing *d)
         return;
     }
     plot_title(d->chart, all->title, all->subtitle);
-    plot_foot(
-        d->chart,
-        plot_words(
-            "%sThe counts %s%s%shave %s.%s",
-            all->starred != NULL ? "* The failure may still cause downtime. " : "",
-            type != NULL ? "are for " : "", type != NULL ? ha_short(type, 24).s : "",
-            type != NULL ? " nodes, and " : "",
-            ha_margin_words(&all->focus->variant->target->design.host).s,
-            is_autoscaled ? " They rely on the autoscaler after a failure." : "")
-            .s);
+    const struct ha_name foot = plot_words(
+        "%sThe counts %shave %s.%s",
+        all->starred != NULL ? "* A failure may still cause downtime. " : "",
+        type != NULL ? plot_words("are for %s nodes, and ", ha_short(type, 24).s).s
+                     : "",
+        ha_margin_words(&all->focus->variant->target->design.host).s,
+        is_autoscaled ? " They rely on the autoscaler after a failure." : "");
+
+    plot_foot(d->chart, foot.s);
 }
 
 static struct plot_font label_font(const struct drawing *d, unsigned color,
@@ -260,24 +266,15 @@ static void put_labels(struct drawing *d)
     struct plot_chart *chart = d->chart;
     const double height_px = chart->bottom - chart->top;
     const double line_px = plot_line_px(label_font(d, 0, false));
-    const bool has_two_lines =
-        !d->has_pools && (d->n_labels + 0.5) * 2.2 * line_px < height_px;
     double y[MOST_LABELS];
 
     for (uint32_t i = 0; i < d->n_labels; i++) {
         y[i] = d->label[i].y / d->y_max * height_px;
     }
-    plot_spread(y, d->n_labels, line_px * (has_two_lines ? 2.2 : 1), line_px,
-                height_px);
+    plot_spread(y, d->n_labels, line_px, line_px, height_px);
     for (uint32_t i = 0; i < d->n_labels; i++) {
-        const struct label *l = &d->label[i];
-
         plot_label(chart, chart->right + 10, chart->bottom - y[i],
-                   label_font(d, l->color, true), l->name.s);
-        if (has_two_lines && l->cost.s[0] != '\0') {
-            plot_label(chart, chart->right + 10, chart->bottom - y[i] + line_px,
-                       label_font(d, l->color, false), l->cost.s);
-        }
+                   label_font(d, d->label[i].color, true), d->label[i].text.s);
     }
 }
 
@@ -343,15 +340,14 @@ static void put_marks(struct drawing *d)
 static void lay_out(struct drawing *d)
 {
     struct plot_chart *chart = d->chart;
-    const double step = plot_round_step(fmax(d->y_max / 6, 1));
     double labels_px = d->has_months ? 8.5 * label_font(d, 0, false).size : 0;
 
     for (uint32_t i = 0; i < d->n_labels; i++) {
         labels_px =
-            fmax(labels_px, plot_text_px(d->label[i].name.s, label_font(d, 0, true)));
+            fmax(labels_px, plot_text_px(d->label[i].text.s, label_font(d, 0, true)));
     }
-    d->y_step = step;
-    d->y_max = step * ceil(d->y_max * 1.05 / step);
+    d->y_step = plot_round_step(fmax(d->y_max / 6, 1));
+    d->y_max = d->y_step * ceil(d->y_max * 1.05 / d->y_step);
     chart->left = chart->margin + (d->has_costs ? 36 : 20) + 9 * log10(d->y_max);
     chart->right = chart->width - chart->margin - 10 - labels_px;
     chart->top += 44;
@@ -359,10 +355,10 @@ static void lay_out(struct drawing *d)
               chart->shape == PLOT_SLIDE ? plot_room_px(chart, AXIS_PX) : PAGE_PX,
               AXIS_PX);
     fprintf(chart->gp,
-            "lines = %u\nhas_months = %d\nhas_steps = %d\nis_compared = %d\ny_column = "
-            "%d\ny_max = %g\ny_step = %g\nx_min = %g\nx_max = %g\nx_step = %g\n",
-            d->n_lines, d->has_months, d->has_steps, d->decision->n > 1 || d->has_pools,
-            d->has_costs ? 3 : 2, d->y_max, step, d->x_min, d->x_max,
+            "lines = %u\nhas_months = %d\nhas_steps = %d\ny_column = %d\ny_max = %g\n"
+            "y_step = %g\nx_min = %g\nx_max = %g\nx_step = %g\n",
+            d->n_lines, d->has_months, d->has_steps, d->has_costs ? 3 : 2, d->y_max,
+            d->y_step, d->x_min, d->x_max,
             plot_round_step(
                 fmax((d->x_max - d->x_min) / (chart->shape == PLOT_PHONE ? 4 : 8), 1)));
 }

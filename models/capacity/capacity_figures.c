@@ -18,11 +18,6 @@
 #include "models/capacity/capacity_decision.h"
 #include "sim/check.h"
 
-/* Pods that pack badly waste some room. If an order leaves this multiple of the
- * requests even with one node fewer in each zone, then something else has set its
- * size. */
-#define MOST_SPARE 1.25
-
 #define WHOLE UINT32_MAX /* in place of a pool: all nodes */
 
 /* ---- sets of nodes ---- */
@@ -160,20 +155,22 @@ static void add_state(struct ha_pool_headroom *h, const struct ha_pools *all,
 }
 
 /* Today's sums must fall short if and only if the verdict does, for the resource that
- * the verdict names. The planned sums must not, and must explain an order's size. */
+ * the verdict names. The planned sums must not. They must also explain the plan's size:
+ * if they would do with one node fewer in each zone, something else has set it. */
 static bool shows_verdict(const struct ha_pool_headroom *h, const struct ha_capacity *c)
 {
     const struct ha_pool_state *last = &h->state[h->n_states - 1];
-    const double step = last->usable * last->n_zones / fmax(last->n_nodes, 1);
+    const double step = (h->reserve == HA_RESERVE_ZONE ? last->left : last->usable) *
+                        last->n_zones / fmax(last->n_nodes, 1);
 
-    if (h->requested == 0 || last->left < h->requested) {
+    if (h->requested == 0 || last->left < h->requested ||
+        (h->n_states > 1 && last->left - step >= h->requested)) {
         return false;
     }
     if (c->today.lack == HA_LACKS_NOTHING) {
         return h->state->left >= h->requested;
     }
     return c->today.lack == HA_LACKS_ROOM && h->state->left < h->requested &&
-           last->left - step < MOST_SPARE * h->requested &&
            (h->pool != NULL ||
             strcmp(c->today.short_of, ha_short_of_resource[h->resource]) == 0);
 }
@@ -227,11 +224,10 @@ ha_capacity_figures_of(struct sim_arena *arena, const struct ha_capacity_decisio
     f->is_assumed = d->focus->variant->target->design.host.is_default;
     if (d->n > 1) {
         add_alternatives(f, d);
-    } else if (ha_pools_count_leaders(all) < 2) {
+    } else if (all->n < 2) {
         add_pool(f, d, WHOLE, "All nodes");
     }
-    for (uint32_t i = 0; d->n == 1 && ha_pools_count_leaders(all) > 1 && i < all->n;
-         i++) {
+    for (uint32_t i = 0; d->n == 1 && all->n > 1 && i < all->n; i++) {
         if (all->pool[i].leader == i) {
             add_pool(f, d, i, ha_pool_group_name(arena, all, i));
         }

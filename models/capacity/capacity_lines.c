@@ -113,8 +113,10 @@ static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
     const char *cause = cause_words(arena, c, &place);
 
     if (d->n == 1 && d->deciding->today.lack == HA_LACKS_SPREAD && cause != NULL) {
-        add_both(d, HA_IN_HEAD, TEXT("Cause: %s.", cause),
-                 TEXT("Cause: %s%s.", cause, place));
+        add_both(
+            d, HA_IN_HEAD,
+            TEXT("%s: %s.", ha_standing_words(arena, &d->deciding->today).lead, cause),
+            TEXT("Cause: %s%s.", cause, place));
         cause = NULL;
         place = "";
     }

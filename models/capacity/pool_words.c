@@ -261,7 +261,7 @@ static bool is_alike(const struct change *a, const struct change *b)
 }
 
 /* Adds the pools that shrink, or else the others. Neighbours that change alike share
- * their part of the clause. */
+ * one step. */
 static void add_changes(struct ha_node_steps *steps, struct sim_arena *arena,
                         struct ha_cluster_size before, struct ha_cluster_size after,
                         bool shrinks)
@@ -276,15 +276,15 @@ static void add_changes(struct ha_node_steps *steps, struct sim_arena *arena,
         n += all[n].verb != NULL && all[n].shrinks == shrinks;
     }
     for (const struct change *c = all; c < all + n; c++) {
-        steps->step[steps->n++] = TEXT("%s %s %s", c->verb, c->name, c->result);
         if (c + 1 < all + n && is_alike(c, c + 1)) {
             append(arena, &names, ", ", c->name);
             continue;
         }
-        append(arena, &steps->clause, joint,
-               names != NULL
-                   ? TEXT("%s %s and %s each %s", c->verb, names, c->name, c->result)
-                   : steps->step[steps->n - 1]);
+        steps->step[steps->n] =
+            names != NULL
+                ? TEXT("%s %s and %s each %s", c->verb, names, c->name, c->result)
+                : TEXT("%s %s %s", c->verb, c->name, c->result);
+        append(arena, &steps->clause, joint, steps->step[steps->n++]);
         joint = "; ";
         names = NULL;
     }

@@ -201,11 +201,18 @@ static bool is_cheaper_move(const struct ha_capacity_decision *d)
 }
 
 /* A title leaves out what the slide's picture shows anyway. The reason of a headline
- * that chooses no row only lists the rows. */
+ * that chooses no row only lists the rows. The lines of a growth end at its last load,
+ * and show only whether the nodes have room, so its title says that of this load. */
 static void set_title(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const struct ha_capacity_words *words = &d->headline;
     const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
+    const struct ha_standing *s = &row->c->today;
+    const bool has_lines =
+        d->n == 1 && d->growth != NULL && d->unread == NULL && row->size.n > 0;
+    const char *reason =
+        (has_lines && words->is_good ? ha_standing_words(arena, s) : *words).reason;
+    const char *sentence = TEXT("%c%s", toupper((unsigned char)*reason), reason + 1);
     const char *purpose = TEXT("These counts are enough %s.",
                                purpose_words(arena, d, row->c, tolerates(row)));
 
@@ -213,19 +220,24 @@ static void set_title(struct ha_capacity_decision *d, struct sim_arena *arena)
         d->title = TEXT("%s would be enough%s", ha_counted(arena, d->saving->n, "node"),
                         ha_price_change_words(arena, d->focus->c, NULL, d->saving));
         d->subtitle = purpose;
+    } else if (has_lines && !words->is_good && !ha_capacity_is_short(d->deciding)) {
+        const bool has_room = ha_capacity_order(row->c)->n <= s->n_nodes;
+
+        d->title = TEXT("%s, %s room for %s", words->lead,
+                        has_room ? "although there is" : "and short of",
+                        ha_tenants_words(arena, s, row->c->n_tenants));
+        d->subtitle = sentence;
     } else if (is_cheaper_move(d)) {
         d->title = TEXT("%s: %s %s, instead of %s", words->lead, need_words(arena, d),
                         ha_nodes_words(arena, &row->size), row_words(arena, d->focus));
         d->subtitle = purpose;
     } else if (d->n > 1 && d->question.ask == HA_ASK_COUNTS && d->told == NULL) {
         d->title = words->lead;
-    } else if (strlen(words->lead) + strlen(words->reason) > MOST_TITLE_BYTES) {
+    } else if (strlen(words->lead) + strlen(reason) > MOST_TITLE_BYTES) {
         d->title = words->lead;
-        d->subtitle =
-            TEXT("%c%s", toupper((unsigned char)*words->reason), words->reason + 1);
+        d->subtitle = sentence;
     } else {
-        d->title = TEXT("%s: %.*s", words->lead, (int)strlen(words->reason) - 1,
-                        words->reason);
+        d->title = TEXT("%s: %.*s", words->lead, (int)strlen(reason) - 1, reason);
     }
 }
 

@@ -66,3 +66,23 @@ EOF
     deck '.order.nodes == 5 and .headroom == null' "$tmp/app.yaml"
     [ ! -e "$tmp/headroom.svg" ]
 }
+
+@test "the title of a growth that fits names the load at which its lines end" {
+    pools 2
+    deck '.order == null' "$tmp/host.yaml" --growth 3%/month
+    grep -q '<desc>Enough nodes for a year: .* zone outage with 143% of today' "$tmp/capacity.svg"
+    grep -q 'general today: 8' "$tmp/capacity.svg"
+    grep -q 'jobs today: 8' "$tmp/capacity.svg"
+}
+
+@test "groups that change alike share a row, and sums that do not explain the order are left out" {
+    # Nine nodes would have enough CPUs in a drain, but the volumes cannot leave their zones.
+    file eks.yaml <<EOF
+{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, metadata: {name: c, region: eu-west-1}, managedNodeGroups: [
+$(printf '{name: %s, instanceType: m5.xlarge, desiredCapacity: 2, maxSize: 8, availabilityZones: [eu-west-1%s]},' a a b b c c)]}
+EOF
+    sed '/storageClass:/d; s/ScheduleAnyway/DoNotSchedule/' configs/reviews/vcluster.yaml | file values.yaml
+    deck '[.node_sets[] | [.name, .nodes]] == [["a + b + c", 6], ["a + b + c", 12]] and .headroom == null' \
+        "$tmp/values.yaml" -f "$tmp/eks.yaml" --tenants 18
+    grep -q '>Grow a, b and c each from 2 to 4 nodes<' "$tmp/changes.svg"
+}

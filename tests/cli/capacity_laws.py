@@ -320,7 +320,8 @@ def check_slide(seed, folder):
     known = numbers_of(json.loads((folder / "fleet.json").read_text()))
     slide = (folder / "capacity.svg").read_text()
     headline = re.search("<desc>(.*?)<", slide)[1].replace("&apos;", "'").replace("&#39;", "'")
-    assert screen.startswith(headline.split(":")[0]) or " Saving " in screen, (headline, screen)
+    lead = re.split(":|, although there is room|, and short of room", headline)[0]
+    assert screen.startswith(lead) or " Saving " in screen, (headline, screen)
     texts = [re.sub("<.*?>", "", t).strip() for t in re.findall("(?s)<text.*?</text>", slide)]
     assert any(re.search(r"Nodes by zone|: \d", text) for text in texts)
     # A text that is only a number belongs to an axis.

@@ -239,10 +239,11 @@ then shrink in-a and in-b each from 5 to 3 nodes:"
     done
 }
 
-@test "the slide of a growth has a line for each pool, with the months of the JSON" {
+@test "the slide of a growth has a line for each pool that must grow, with the months of the JSON" {
     nines fleet $REVIEWS/pools-host.yaml --growth 8%/month --charts "$tmp" -o json
     diff <(jq '.growth.months[].pools[1].nodes_needed.zone_loss' <<<"$out") \
         <(awk '/^# line:/ { n = 13; next } n-- > 0 { print $2 }' "$tmp/capacity.dat")
     grep -q 'search today: 3' "$tmp/capacity.svg"
-    grep -q 'apps today: 6' "$tmp/capacity.svg"
+    grep -q '>search: 6 to 12<' "$tmp/capacity.svg"
+    refute grep -q apps "$tmp/capacity.svg"
 }

@@ -141,8 +141,8 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     expect_code 0
     texts "$t/summary.dat" | head -1 | grep '^For each virtual cluster: '
     texts "$t/summary.dat" | grep '^Each row is one virtual cluster, simulated on 9 nodes'
-    texts "$t/capacity.dat" | head -1 | grep '^Not node-tolerant: '
-    texts "$t/capacity.dat" | grep '^zone-tolerant\*: 3'
+    texts "$t/capacity.dat" | head -1 | grep '^Not node-tolerant, although there is room for 6 virtual clusters'
+    texts "$t/capacity.dat" | grep '^needed\*: 3'
     texts "$t/changes.dat" | tr '\n' ' ' | grep "Not simulated: the tenants"
 }
 
