@@ -12,7 +12,13 @@ load application_helpers
     local jobs
     file home.yaml <<<'{apiVersion: nines/v1, kind: Host, catalog: homelab, zones: [home],
         nodePools: [{count: 3, capacity: {cpu: 8, memory: 32Gi}}]}'
-    file values.yaml <<<'controlPlane: {backingStore: {etcd: {deploy: {enabled: true}}}}'
+    spread() {
+        echo "scheduling: {topologySpreadConstraints: [{maxSkew: 1, minDomains: 3, nodeTaintsPolicy: Honor,
+            topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule,
+            labelSelector: {matchLabels: {app: $1}}}]}"
+    }
+    file values.yaml <<<"{controlPlane: {statefulSet: {$(spread vcluster)},
+        backingStore: {etcd: {deploy: {enabled: true, statefulSet: {$(spread vcluster-etcd)}}}}}}"
     cd "$BATS_TEST_TMPDIR"
     for jobs in 1 3; do
         "$NINES" compare values.yaml -f home.yaml --replicas 3,5 -j $jobs --reproducible -o json >$jobs.json
