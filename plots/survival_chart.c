@@ -110,7 +110,7 @@ static void put_cells(const struct plot_designs *d, uint32_t n_columns,
     for (enum column k = 0; k < n_columns; k++) {
         const struct plot_lines title =
             plot_wrap(titles[k], head, width_px - 2 * GAP_PX, 2);
-        const double x = chart->left + (k + 0.5) * width_px;
+        const double x = chart->left + ((double)k + 0.5) * width_px;
 
         plot_label_lines(chart, x, chart->top - 4 - title.n * 8.0, head, &title);
         for (uint32_t i = 0; i < d->n; i++) {

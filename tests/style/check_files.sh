@@ -43,7 +43,7 @@ tidy() {
     printf '%s\n' "$@" |
         xargs -P "${JOBS:-1}" -I {} clang-tidy --quiet --header-filter='^$' {} \
             -- -x c "${tidy_flags[@]}" 2>&1 |
-        grep -vE '^[0-9]+ warnings? generated'
+        grep -vE '^[0-9 ]*warnings? generated'
     return "${PIPESTATUS[1]}"
 }
 
