@@ -10,7 +10,9 @@
 static void add_facts(struct plot_changes *changes, const struct ha_facts *facts,
                       enum ha_screen_label label)
 {
-    for (const struct ha_fact *f = facts->fact; f < facts->fact + facts->n; f++) {
+    for (uint32_t i = 0; i < facts->n; i++) {
+        const struct ha_fact *f = &facts->fact[i];
+
         if (f->label == label) {
             plot_changes_add(
                 changes, (struct plot_change){ha_label_text(label), f->plain, NULL});
@@ -47,8 +49,9 @@ int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
     const struct ha_facts facts =
         ha_facts_of(&arena, d, (struct ha_facts_wishes){.has_nodes = has_nodes});
 
-    for (const struct ha_change_words *c = s->change; c < s->change + s->n_changes;
-         c++) {
+    for (uint32_t i = 0; i < s->n_changes; i++) {
+        const struct ha_change_words *c = &s->change[i];
+
         plot_changes_add(
             &changes,
             (struct plot_change){NULL, c->what, *c->brings != '\0' ? c->brings : NULL});
@@ -71,7 +74,9 @@ int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
     if (changes.n > 0) {
         add_facts(&changes, &facts, HA_LABEL_OPTION);
     }
-    for (const struct ha_fact *f = facts.fact; f < facts.fact + facts.n; f++) {
+    for (uint32_t i = 0; i < facts.n; i++) {
+        const struct ha_fact *f = &facts.fact[i];
+
         if (f->label == HA_LABEL_ASSUMPTIONS && f->plain != NULL) {
             changes.foot =
                 sim_arena_printf(&arena, "%s: %s", ha_label_text(f->label), f->plain);

@@ -59,8 +59,8 @@ struct ha_table_layout cli_advice_screen_end(struct cli_advice_screen *s)
     const struct ha_facts facts = ha_facts_of(
         ARENA, d, (struct ha_facts_wishes){.occasion = s->occasion, .layout = layout});
 
-    for (const struct ha_fact *f = facts.fact; f < facts.fact + facts.n; f++) {
-        cli_note(&s->screen, f->label, f->text);
+    for (uint32_t i = 0; i < facts.n; i++) {
+        cli_note(&s->screen, facts.fact[i].label, facts.fact[i].text);
     }
     s->screen.has_patch =
         s->occasion != HA_FOR_GATE && d->recommends && d->patch.has_changes;
