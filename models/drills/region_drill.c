@@ -97,8 +97,8 @@ double ha_region_takeover_s(const struct ha_target *target,
     if (ha_regions_are_routed(regions)) {
         return 0; /* the others serve all along */
     }
-    for (const struct sim_outage *o = line->outage; o < line->outage + line->n_outages;
-         o++) {
+    for (size_t i = 0; i < line->n_outages; i++) {
+        const struct sim_outage *o = &line->outage[i];
         const double at_s = fmax(o->began_s, from_s) + target->recovery.rto_s;
 
         if (o->service == service && o->ended_s > at_s) {

@@ -53,8 +53,9 @@ struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by
         row->zone.is_of_today || row->drain.is_of_today || target->regions != NULL) {
         return none;
     }
-    for (const struct ha_placed_pod *pod = shown->pod; pod < shown->pod + shown->n_pods;
-         pod++) {
+    for (uint32_t k = 0; k < shown->n_pods; k++) {
+        const struct ha_placed_pod *pod = &shown->pod[k];
+
         if (pod->workload != quorum.program->workload->index || pod->node == NULL ||
             ++n_placed > quorum.n_members) {
             continue;
