@@ -350,16 +350,12 @@ struct ha_misplaced ha_misplaced_by_fix(struct sim_arena *arena,
 /* ---- the rules of another revision ---- */
 
 /* The hard rule by which the scheduler spreads the pods. Its skew is 0 without one. */
-static struct rule acting_rule(const struct ha_design *design,
-                               const struct ha_workload *w, bool by_node)
+static struct rule acting_rule(struct ha_seating *seating, const struct ha_workload *w,
+                               bool by_node)
 {
     const char *key = by_node ? HA_LINT_NODE_LABEL : HA_LINT_ZONE_LABEL;
     struct rule rule = {SPREAD, by_node, 0};
-    struct ha_seating seating;
-
-    ha_seating_open(&seating, design);
-
-    const struct ha_kube_pod *pod = ha_seating_pod(&seating, w);
+    const struct ha_kube_pod *pod = ha_seating_pod(seating, w);
 
     for (uint32_t i = 0; i < pod->n_spreads; i++) {
         const struct ha_spread *spread = &pod->spread[i];
@@ -370,11 +366,22 @@ static struct rule acting_rule(const struct ha_design *design,
             rule.skew = (uint32_t)spread->max_skew;
         }
     }
-    if (ha_seating_is_apart(&seating, w, !by_node)) {
+    if (ha_seating_is_apart(seating, w, !by_node)) {
         rule = (struct rule){APART, by_node, 1};
     }
-    ha_seating_release(&seating);
     return rule;
+}
+
+/* Writes the rule for zones, and then the one for nodes. */
+static void find_acting_rules(struct rule rule[2], const struct ha_design *design,
+                              const struct ha_workload *w)
+{
+    struct ha_seating seating;
+
+    ha_seating_open(&seating, design);
+    rule[0] = acting_rule(&seating, w, false);
+    rule[1] = acting_rule(&seating, w, true);
+    ha_seating_release(&seating);
 }
 
 struct ha_misplaced ha_misplaced_by_template(struct sim_arena *arena,
@@ -384,12 +391,20 @@ struct ha_misplaced ha_misplaced_by_template(struct sim_arena *arena,
                                              const struct ha_workload *next_w)
 {
     struct ha_misplaced found = {.n = 0};
+    struct rule before[2];
+    struct rule after[2];
 
-    for (int i = 0; w->has_volume && found.words == NULL && i < 2; i++) {
-        const struct rule rule = acting_rule(next, next_w, i == 1);
-
-        if (rule.skew > 0 && acting_rule(design, w, rule.is_by_node).skew == 0) {
-            found = judge((struct search){arena, design, w, rule, NULL});
+    if (!w->has_volume) {
+        return found;
+    }
+    find_acting_rules(after, next, next_w);
+    if (after[0].skew == 0 && after[1].skew == 0) {
+        return found;
+    }
+    find_acting_rules(before, design, w);
+    for (int i = 0; found.words == NULL && i < 2; i++) {
+        if (after[i].skew > 0 && before[i].skew == 0) {
+            found = judge((struct search){arena, design, w, after[i], NULL});
         }
     }
     return found;
