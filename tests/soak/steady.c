@@ -6,6 +6,11 @@
  *
  * The truth is the downtime of all runs over the years of all runs. The rule to stop
  * does not bias it (series.c).
+ *
+ * A seed that meets a rare long outage needs several times the events to reach its
+ * precision. Cutting it short would make the answer partial to save less than a second,
+ * so the engine cuts no run below a million events (docs/reference/methods.md). Such
+ * seeds must be few, and stay below that number.
  */
 #include "tests/soak/steady.h"
 
@@ -22,6 +27,8 @@
 #define MOST_SEEDS    100
 #define MOST_ERROR    0.10
 #define MOST_COST     4.0  /* events with the pilots, over those of the median seed */
+#define MOST_DEAR     0.05 /* share of the seeds that take more, */
+#define DEAR_EVENTS   1e6  /* and the events that they may take */
 #define MOST_UNSURE   0.01 /* share of the runs that are partial or flagged */
 #define LEAST_COVERED 0.93
 #define MOST_WRONG    0.05 /* share of the verdicts */
@@ -82,6 +89,7 @@ static bool report(const struct row *row, uint64_t seeds, struct totals *all)
     double n_events[MOST_SEEDS];
     double error = 0.0;
     uint64_t n_unsure = 0;
+    uint64_t n_dear = 0;
 
     if (!load(row, &target)) {
         return false;
@@ -102,14 +110,22 @@ static bool report(const struct row *row, uint64_t seeds, struct totals *all)
         n_events[i] = o->n_events;
     }
     const double median = gsl_stats_median(n_events, 1, seeds);
-    const double cost = gsl_stats_max(n_events, 1, seeds) / median;
-    const bool passes = error < MOST_ERROR && cost < MOST_COST &&
-                        soak_judge(c.n_covered, seeds, false).passes;
+    const double most = gsl_stats_max(n_events, 1, seeds);
 
-    printf("| %s | %.1f | %+.1f %% | %.1f %% | %llu | %llu | %.0f k | %.1f | %s |\n",
+    for (uint64_t i = 0; i < seeds; i++) {
+        n_dear += n_events[i] >= MOST_COST * median;
+    }
+    const bool is_cheap = n_dear == 0 || ((double)n_dear < MOST_DEAR * (double)seeds &&
+                                          most < DEAR_EVENTS);
+    const bool passes =
+        error < MOST_ERROR && is_cheap && soak_judge(c.n_covered, seeds, false).passes;
+
+    printf("| %s | %.1f | %+.1f %% | %.1f %% | %llu | %llu | %.0f k | %llu | %.1f | "
+           "%s |\n",
            row->label, truth * target.model->year_s / 60.0, 100.0 * bias, 100.0 * error,
            (unsigned long long)c.n_covered, (unsigned long long)n_unsure,
-           median / 1000.0, cost, passes ? "yes" : "**no**");
+           median / 1000.0, (unsigned long long)n_dear, most / median,
+           passes ? "yes" : "**no**");
     all->n_runs += seeds;
     all->n_covered += c.n_covered;
     all->n_unsure += n_unsure;
@@ -126,11 +142,13 @@ bool soak_steady(uint64_t seeds)
     printf(
         "\n## Unlucky seeds\n\n"
         "Default runs with %llu seeds, on real failure rates. No estimate may be off "
-        "by %.0f %%, and no seed may take %.0f times the events of the median. Of all "
-        "runs, at most 1 in 100 may be unsure (partial or unreliable), and %.0f %% of "
-        "the intervals must cover.\n\n"
+        "by %.0f %%. A seed is dear if it takes %.0f times the events of the median. "
+        "Fewer than 1 in 20 seeds may be dear, and none of these may take a million "
+        "events. Of all runs, at most 1 in 100 may be unsure (partial or unreliable), "
+        "and %.0f %% of the intervals must cover.\n\n"
         "| design | min a year | mean | worst error | covering | unsure | median "
-        "events | dearest | passes |\n|---|---|---|---|---|---|---|---|---|\n",
+        "events | dear | dearest | passes |\n"
+        "|---|---|---|---|---|---|---|---|---|---|\n",
         (unsigned long long)seeds, 100.0 * MOST_ERROR, MOST_COST,
         100.0 * LEAST_COVERED);
     for (size_t i = 0; i < COUNT(rows); i++) {
@@ -139,7 +157,7 @@ bool soak_steady(uint64_t seeds)
     const bool passes = (double)all.n_covered >= LEAST_COVERED * (double)all.n_runs &&
                         (double)all.n_unsure <= MOST_UNSURE * (double)all.n_runs;
 
-    printf("| all %llu runs | | | | %llu | %llu | | | %s |\n",
+    printf("| all %llu runs | | | | %llu | %llu | | | | %s |\n",
            (unsigned long long)all.n_runs, (unsigned long long)all.n_covered,
            (unsigned long long)all.n_unsure, passes ? "yes" : "**no**");
     return all_hold && passes;
