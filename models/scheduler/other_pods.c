@@ -66,13 +66,22 @@ double ha_sched_share_full(double usage)
     return usage >= 1 ? 1 : usage > 0 ? (double)n / HA_SCHED_LEVELS : 0;
 }
 
-static void set_levels(int64_t *others, uint32_t column, int64_t all, int64_t used)
-{
-    const double middle = used < all ? find_middle((double)used / (double)all) : 0;
+/* The last bisection for a resource. It is dear, and most nodes are like the one before. */
+struct solved {
+    double mean, middle;
+};
 
+static void set_levels(int64_t *others, uint32_t column, int64_t all, int64_t used,
+                       struct solved *last)
+{
+    const double mean = (double)used / (double)all;
+
+    if (used < all && mean != last->mean) {
+        *last = (struct solved){mean, find_middle(mean)};
+    }
     for (uint32_t level = 0; level < HA_SCHED_LEVELS; level++) {
         others[level * N_RESOURCES + column] =
-            used < all ? (int64_t)((double)all * share_at(level, middle)) : used;
+            used < all ? (int64_t)((double)all * share_at(level, last->middle)) : used;
     }
     for (uint32_t level = HA_SCHED_NOW + 1; level < HA_SCHED_EMPTY; level++) {
         others[level * N_RESOURCES + column] =
@@ -80,7 +89,8 @@ static void set_levels(int64_t *others, uint32_t column, int64_t all, int64_t us
     }
 }
 
-static void build_node(const struct ha_sched *s, uint32_t node, int64_t *others)
+static void build_node(const struct ha_sched *s, uint32_t node, int64_t *others,
+                       struct solved *last)
 {
     static const char *const resource[N_RESOURCES] = {"pods", "cpu", "memory"};
     const struct ha_kube_node *object = &s->objects->node[node];
@@ -97,8 +107,8 @@ static void build_node(const struct ha_sched *s, uint32_t node, int64_t *others)
         ha_amounts_get(&object->large, resource[k],
                        &s->large[(size_t)node * N_RESOURCES + k]);
         if (used > 0) {
-            set_levels(others, k, s->allocatable[(size_t)node * s->n_columns + k],
-                       used);
+            set_levels(others, k, s->allocatable[(size_t)node * s->n_columns + k], used,
+                       &last[k]);
         }
         ha_amounts_get(&object->used_now, resource[k],
                        &others[HA_SCHED_NOW * N_RESOURCES + k]);
@@ -108,6 +118,7 @@ static void build_node(const struct ha_sched *s, uint32_t node, int64_t *others)
 void ha_sched_build_others(struct ha_sched_build *b)
 {
     struct ha_sched *s = b->s;
+    struct solved last[N_RESOURCES] = {{.mean = 0}};
 
     for (uint32_t n = 0; n < s->n_nodes; n++) {
         if (s->objects->node[n].used.n == 0) {
@@ -125,7 +136,7 @@ void ha_sched_build_others(struct ha_sched_build *b)
             s->large = sim_arena_calloc(b->arena, (size_t)s->n_nodes * N_RESOURCES,
                                         sizeof(int64_t));
         }
-        build_node(s, n, s->others + (size_t)n * NODE_AMOUNTS);
+        build_node(s, n, s->others + (size_t)n * NODE_AMOUNTS, last);
     }
 }
 
