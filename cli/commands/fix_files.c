@@ -301,21 +301,26 @@ static int print_patch(const struct cli_fix_flags *flags, const struct ha_fixes 
 static int apply(struct ha_fixed_texts *texts, const struct ha_fixes *fixes,
                  struct sim_err *err)
 {
-    for (uint32_t i = 0; i < fixes->n_lints; i++) {
-        struct ha_lint named = *fixes->lint[i];
-        const struct ha_lint *own = &named;
-        const struct ha_fixes all = {1, &own, fixes->n_files, fixes->file,
-                                     fixes->is_sliced};
-        bool waits = false;
+    struct sim_arena *arena = fixes->lint[0]->arena;
+    const struct ha_lint **lints =
+        sim_arena_calloc(arena, fixes->n_lints, sizeof(void *));
+    struct ha_fixes all = *fixes;
+    bool waits = false;
 
-        for (struct ha_lint_finding *f = named.finding; f < named.finding + named.n;
+    all.lint = lints;
+    for (uint32_t i = 0; i < fixes->n_lints; i++) {
+        struct ha_lint *named = sim_arena_alloc(arena, sizeof(*named));
+
+        *named = *fixes->lint[i];
+        lints[i] = named;
+        for (struct ha_lint_finding *f = named->finding; f < named->finding + named->n;
              f++) {
             f->left_out = f->withheld.kind == HA_WITHHELD_RISK ? NULL : f->left_out;
             waits = waits || f->withheld.kind == HA_WITHHELD_RISK;
         }
-        if (waits && ha_fixes_apply(texts, &all, err) != 0) {
-            return -(int)err->code;
-        }
+    }
+    if (waits && ha_fixes_apply(texts, &all, err) != 0) {
+        return -(int)err->code;
     }
     return ha_fixes_apply(texts, fixes, err);
 }

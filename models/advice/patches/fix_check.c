@@ -403,6 +403,32 @@ static void add_one_by_one(struct ha_lint *lint,
     }
 }
 
+/* A finding that the files lack has come from a fix. Is there such a finding, and
+ * a fix that is left out? */
+static bool may_lack_its_cause(const struct ha_lint *lint)
+{
+    struct outcome files = {.refusal = NULL};
+    struct sim_arena scratch;
+    struct ha_lint own;
+    bool is_any_left_out = false;
+    bool is_any_new = false;
+
+    for (uint32_t i = 0; i < lint->n; i++) {
+        is_any_left_out = is_any_left_out || lint->finding[i].left_out != NULL;
+    }
+    if (!is_any_left_out) {
+        return false;
+    }
+    sim_arena_init(&scratch);
+    ha_lint_run(&own, lint->design, &scratch, NULL);
+    find_faults(lint, &own, &files);
+    sim_arena_clear(&scratch);
+    for (uint32_t i = 0; i < lint->n; i++) {
+        is_any_new = is_any_new || (lint->finding[i].n_fixes > 0 && !files.is_found[i]);
+    }
+    return is_any_new;
+}
+
 /* Gives each fix that harms its `left_out`. With `only_start`, a fix need not correct
  * its finding, because the request lacks flags on which that finding may depend. */
 static void check(struct ha_lint *lint, const struct ha_design_request *request,
@@ -412,14 +438,10 @@ static void check(struct ha_lint *lint, const struct ha_design_request *request,
                                   .n_not_simulated = lint->design->not_simulated.n};
     const uint32_t end = only_start ? 0 : lint->n;
     const struct outcome all = try_fixes(lint, request);
-    bool is_any_left_out = false;
-    bool may_depend = false;
+    const bool may_depend = !only_start && may_lack_its_cause(lint);
 
     lint->loses_data |= !only_start && all.data_loss != NULL;
-    for (uint32_t i = 0; i < end; i++) {
-        is_any_left_out = is_any_left_out || lint->finding[i].left_out != NULL;
-    }
-    if (!is_any_left_out && objection(lint, &sound, &all, 0, end) == NULL) {
+    if (!may_depend && objection(lint, &sound, &all, 0, end) == NULL) {
         return;
     }
     mark(lint, 0, lint->n, NULL, untried);
@@ -427,10 +449,6 @@ static void check(struct ha_lint *lint, const struct ha_design_request *request,
     const struct outcome none = try_fixes(lint, request);
 
     mark(lint, 0, lint->n, untried, NULL);
-    /* A finding that the files lack may come from a fix that is left out. */
-    for (uint32_t i = 0; is_any_left_out && i < end; i++) {
-        may_depend |= lint->finding[i].n_fixes > 0 && !none.is_found[i];
-    }
     /* Files that cannot run without their flags are never deployed without them. */
     if ((only_start && none.refusal != NULL) ||
         (!may_depend && objection(lint, &none, &all, 0, end) == NULL)) {
