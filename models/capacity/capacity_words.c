@@ -297,11 +297,9 @@ struct ha_capacity_words ha_standing_words(struct sim_arena *arena,
     case HA_LACKS_ZONES:
         return (struct ha_capacity_words){
             false, "Not zone-tolerant",
-            TEXT("%s, so more nodes will not help.",
-                 s->n_zones < 2
-                     ? "all nodes are in one zone"
-                     : TEXT("it takes three zones to keep a majority of the %s",
-                            s->nouns.members))};
+            s->n_zones < 2 ? "all nodes are in one zone."
+                           : TEXT("it takes three zones to keep a majority of the %s.",
+                                  s->nouns.members)};
     default:
         return (struct ha_capacity_words){
             false,
