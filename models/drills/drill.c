@@ -29,7 +29,8 @@ static void complete(struct ha_catalog *catalog, const struct ha_catalog *more,
 {
     struct ha_param_value *v;
 
-    if (param == HA_N_PARAMS || catalog->value[param].mid > 0) {
+    if (param == HA_N_PARAMS ||
+        (catalog->value[param].is_set && catalog->value[param].mid > 0)) {
         return;
     }
     v = &catalog->value[param];
@@ -41,7 +42,8 @@ static void complete(struct ha_catalog *catalog, const struct ha_catalog *more,
 }
 
 /* Only failures that can be ordered need figures. Others would only cost time: hardware
- * that ages, for example, keeps every node in the model. */
+ * that ages, for example, keeps every node in the model. A failure that the user has
+ * switched off gets figures too: its drill would otherwise strike nothing, and pass. */
 static int complete_catalog(struct ha_drill *drill, bool has_all_nodes,
                             struct sim_err *err)
 {

@@ -55,6 +55,21 @@ setting() {
     tests/cli/laws.py "$NINES" change 3 5
 }
 
+@test "a failure that the catalogue switches off is still drilled" {
+    local design=configs/designs/single-replica.yaml row
+
+    for row in zone:zone.major.rate zone:zone.major.duration node:node.host_fail.rate node:node.host_fail.recover; do
+        nines run $design --survive "${row%:*}" --set "catalog.${row#*:}=off" "${quick[@]}"
+        expect_code 3
+    done
+    for row in node.drain.rate node.drain.node_down; do
+        nines run configs/applications/zookeeper.yaml --survive drain --set "catalog.$row=off" "${quick[@]}"
+        expect_code 3
+    done
+    nines run configs/applications/zookeeper.yaml --survive zone --set catalog.zone.major.rate=off "${quick[@]}"
+    expect_code 0
+}
+
 @test "run, compare, report, plan, audit and JUnit give one verdict" {
     [ "$(tests/cli/laws.py "$NINES" agree 2 4 | grep -o ': [a-z]*$' | tr -d '\n')" = ": undecided: met: missed" ]
 }
