@@ -16,7 +16,8 @@
  *
  * If the host's API stops with one of its servers, nobody removes the endpoints of that
  * server's pods. The requests to them fail until it is repaired, however few they are.
- * So such a server is a further suspect for the partial failure.
+ * A pod that needs that API may also exit, and take a member of a quorum with it. So
+ * such a server is a further suspect.
  *
  * A system outside the cluster has no pods to drill. If the loss of one of its machines
  * stops the service for longer, the pause is that of the system.
@@ -329,7 +330,7 @@ static struct ha_figure measure_pause(const struct study *s, enum ha_outcome_kin
     }
     struct ha_figure worst = outside_pause(s, service_of(s, kind));
 
-    for (uint32_t i = 0; i < s->n_suspects && s->suspect[i].why != HOST_SERVER; i++) {
+    for (uint32_t i = 0; i < s->n_suspects; i++) {
         const struct ha_figure own = figure_of(s, &s->suspect[i], kind);
 
         if (own.is_known && (!worst.is_known || own.typical_s > worst.typical_s ||

@@ -578,6 +578,10 @@ void ha_control_plane_read(struct ha_design *design, const char *name,
                                         .replicas = runs_pods ? n_dns : 0,
                                         .pod_template = parse(&design->arena, dns_pod),
                                         .grace_s = 30};
+    if (runs_pods) {
+        ha_design_note_as(design, HA_ASSUMED,
+                          "CoreDNS is assumed to run on the API servers' nodes");
+    }
     if (vc->store->has_pods) {
         *vc->etcd = make_pods(
             design, "etcd", "{cpu: 100m, memory: 100Mi}", vc->store->is_beside ? 0 : n,

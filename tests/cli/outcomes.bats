@@ -91,6 +91,24 @@ END
     jq -e "$partial < 60" <<<"$out"
 }
 
+@test "the pause is that of the host's only server, if its loss stops the API for longest" {
+    local t=$BATS_TEST_TMPDIR traced
+    # Without the host's API, the lease's holder exits, and its etcd member stops with it.
+    file all.yaml <<<'controlPlane:
+  backingStore: {etcd: {embedded: {enabled: true}}}
+  statefulSet: {highAvailability: {replicas: 3}}
+---
+{apiVersion: nines/v1, kind: Host, catalog: on-prem, zones: [a], nodes: [
+  {name: s1, zone: a, labels: {node-role.kubernetes.io/control-plane: "true"}},
+  {name: w1, zone: a}, {name: w2, zone: a}]}'
+    nines trace "$t/all.yaml" --do node-crash=s1 --repeat 100 -o json
+    traced=$(jq '.measures[] | select(.name == "api-read").median_s' <<<"$out")
+    nines run "$t/all.yaml" "${short[@]}" --export json="$t/all.json"
+    out_has "If the worst node fails, the API pauses for"
+    jq -e "first(.. | objects | select(has(\"service_pause\")).service_pause.median_s) |
+        . > 60 and (. / $traced - 1 | fabs) < 0.25" "$t/all.json"
+}
+
 # k0s ROLE: one machine with this role, and a worker.
 k0s() {
     file k0s.yaml <<<"{apiVersion: k0sctl.k0sproject.io/v1beta1, kind: Cluster,
@@ -135,6 +153,8 @@ k0s() {
 @test "CoreDNS keeps off the machines of an external etcd" {
     nines place configs/designs/kubeadm-3-nodes-1-zone.yaml --set etcd.placement=external,nodes=1
     [ "$(grep -cE '^coredns-[01] +a1 ' <<<"$out")" = 2 ]
+    nines run configs/designs/kubeadm-3-nodes-1-zone.yaml "${short[@]}" -v
+    out_has "CoreDNS is assumed to run on the API servers' nodes"
 }
 
 @test "etcd's election gets a column only where the API's pause hides it" {
