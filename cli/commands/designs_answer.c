@@ -19,7 +19,7 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
                           effort->fail_on == CLI_FAIL_ON_WORSE;
 
     if (!has_gate && cli_outputs_need(outputs, CLI_FROM_TESTS)) {
-        sim_err_set(err, SIM_ERR_USAGE, "the format junit needs an SLO");
+        sim_err_set(err, SIM_ERR_USAGE, "the format junit needs a requirement");
         sim_err_hint(err, "add one, for example --slo 99.99");
         return -(int)SIM_ERR_USAGE;
     }

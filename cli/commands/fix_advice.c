@@ -117,6 +117,7 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
         fprintf(stderr, "%s\n", ha_printable(&arena, decision->summary->one_line));
         sim_arena_clear(&arena);
     }
+    tell_left_out(decision);
     if (patch->lint == NULL || patch->lint->n == 0) {
         fprintf(stderr, "nines: note: no recommended step changes a file%s\n",
                 decision->path.wishes.is_untried
@@ -131,7 +132,6 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
         /* The changes have been listed, which is all that --fix can do for it. */
         rc = is_of_installer(patch) && !flags->wants_write ? 0 : rc;
     }
-    tell_left_out(decision);
     if (patch->lint != NULL && (rc == 0 || decision->interim != NULL)) {
         tell_rest(&written, flags->wants_write ? "--write" : "--fix");
     }

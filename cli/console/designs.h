@@ -39,7 +39,7 @@ struct cli_designs {
     {0, "file-for", CLI_OPT_LIST, &(d)->files_for, "NAME:FILE", NULL,                  \
      "-f for design NAME, or for a new variant: another host, other rates"},           \
     {0, "baseline", CLI_OPT_TEXT, &(d)->baseline, "NAME", NULL,                        \
-     "compare each design with this one (default: with the one before it)"}
+     "compare each design with this one"}
 /* clang-format on */
 
 /*

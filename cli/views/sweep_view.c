@@ -478,7 +478,8 @@ static void document(struct cli_document *doc, const void *answer)
     cli_below(doc, "Downtime means: %s. Seed %llu", ha_service_words(a->service),
               (unsigned long long)effort->seed);
     if (effort->years > 0) {
-        cli_add(doc, ", %s years each.", ha_count(effort->years).s);
+        cli_add(doc, ", %s year%s each.", ha_count(effort->years).s,
+                effort->years == 1 ? "" : "s");
     } else {
         cli_add(doc, ", each within %.2g%% (95%% confidence).",
                 100 * effort->precision);
