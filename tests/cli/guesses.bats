@@ -111,7 +111,8 @@ begins_with() {
     } >"$app"
     nines compare -v "$app" --replicas api=1,2 "${crashes[@]}" --years 20
     begins_with "Recommendation: use 2 replicas of api"
-    begins_with "As configured, web "
+    begins_with "Single point of failure: api has one replica"
+    out_has "web needs api"
     out_has "  1 replica of api "
 }
 
