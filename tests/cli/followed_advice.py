@@ -174,6 +174,14 @@ def follow(program, text, advice):
             for word in ("--set-for", "design:" + setting)]
 
 
+def rest_of_patch(program, question):
+    """The command that --fix prints for the steps that must wait until the cluster has changed."""
+    said = subprocess.run([program, *question, "-f", "host.yaml", *EFFORT, "--fix"],
+                          capture_output=True, text=True, check=False).stderr
+    rest = re.search(r"gives the rest:\n +nines lint --fix (.*)", said)
+    return [program, "lint", "--write", *shlex.split(rest[1])] if rest else None
+
+
 def check_change(program, flags, advice, start, promised):
     _, answer = nines(program, "compare", "old.yaml", "design.yaml", *flags, "--seed", "1000")
     more = widened(answer["differences"][0]["difference_min_per_year"])
@@ -196,12 +204,18 @@ def check(program, seed):
     flags = rng.choice([["run"], ["run"], ["compare", "--replicas", "3,5"]])
     flags = ["run"] if is_application else flags
     flags += rng.choice([[], [], ["--slo", "99.9"], ["--slo", "99.99"], ["--survive", "zone"]])
-    text, answer = nines(program, *flags, "-v", "-f", "design.yaml", "--seed", str(seed))
+    question = [*flags, "-f", "design.yaml", "--seed", str(seed)]
+    text, answer = nines(program, *question, "-v")
     advice = answer["advice"]
     print(seed, *flags, advice["decision"], flush=True)
     start, promised = check_sum(answer)
     if advice["set"]:
-        check_change(program, follow(program, text, advice), advice, start, promised)
+        waits = "Until the cluster has changed" in text and "\nWithheld, because" not in text
+        rest = rest_of_patch(program, question) if waits else None
+        host = follow(program, text, advice)
+        if rest:
+            subprocess.run(rest, check=True, capture_output=True)
+        check_change(program, host, advice, start, promised)
 
 
 def main(check_seed):
