@@ -124,7 +124,7 @@ static void put_cells(const struct plot_designs *d, uint32_t n_columns,
             }
             label_cell(chart, &cell, x, plot_row_y(chart, i, d->n) + lower_px,
                        width_px - 3 * GAP_PX, height_px);
-            fprintf(chart->dat, "%u %u 0x%06X %u %u %.6g %.6g", i + 1, k + 1,
+            fprintf(chart->dat, "%u %u 0x%06X %u %u %.6g %.6g", i + 1, (unsigned)k + 1,
                     cell.color, stops.n, stops.n_stops, stops.stop_s, stops.pause_s);
             plot_field(chart->dat, d->row[i]->name);
             plot_field(chart->dat, titles[k]);
