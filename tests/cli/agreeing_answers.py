@@ -82,7 +82,9 @@ def check_report(advice):
     above = " ".join(slide[:marked])  # The tag follows the lines of its name.
     assert above.endswith(rows[at]["title"]), f"the slide recommends {slide[marked - 1]}"
     at = sorted(rows, key=lambda row: row["design"] != advice["start"]["design"]).index(rows[at])
-    check_cost("the slide", [text for text in slide if text.startswith("$")][at], advice)
+    costs = [text for text in slide if text.startswith("$")]
+    n_columns = 2 if "Cluster" in slide else 1  # The cluster's cost follows that of the design.
+    check_cost("the slide", costs[at * n_columns], advice)
 
 
 def check_sweep(code, cells, designs, sure):

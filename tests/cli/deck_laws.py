@@ -183,7 +183,8 @@ def check_design_deck(names, answer, screen):
     advice = answer["advice"]
     summary = advice["summary"]
     recommended = next(row for row in summary["rows"] if row["recommended"])
-    order = ["summary", "years", "causes", "failover", "changes", "changes_2", "changes_3"]
+    order = ["summary", "years", "causes", "failover", "changes",
+             *(f"changes_{n}" for n in range(2, 11))]
     assert names[0] == "summary" and names == [name for name in order if name in names], names
     assert "changes" in names or not re.search("^(Steps|Migration) ", screen, re.MULTILINE)
     for page in check_deck(names):
@@ -198,7 +199,9 @@ def check_design_deck(names, answer, screen):
                 check_figures(text.text, summary, answer["designs"][0]["slo"])
         else:
             gains = [text for text in page.body if text.left > 400]
-            check_figures(words(page.title, gains), summary, advice["steps"])
+            # This threshold belongs to the rule of the choice, and is no result.
+            said = words(page.title, gains).replace("within about 5% of the lowest", "")
+            check_figures(said, summary, advice["steps"])
 
 
 def write(name, documents):

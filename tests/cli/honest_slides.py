@@ -184,9 +184,10 @@ def check_pods(size):
         assert n_pending >= size["virtual_clusters"] - size["placed"]
         return
     losses = {loss["name"]: loss for loss in [size["worst_node"], *size["zones"]]}
+    loss_of = {bar: losses[re.sub(r"^(zone|node) ", "", bar).split()[0]] for bar in pending}
     for name, count in pending.items():
-        assert count == losses[name.split()[1]]["pods_without_room"], name
-    n_down = losses[deciding.split()[1]]["stays_down"]
+        assert count == loss_of[name]["pods_without_room"], name
+    n_down = loss_of[deciding]["stays_down"]
     fault = re.search(rf", ({n_pending} pods? stays? Pending|{n_down} stays? down)", said)
     assert size["passes"] == (fault is None), said
     assert "run out of" not in title("capacity") or n_pending > 0, said
