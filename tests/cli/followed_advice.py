@@ -116,10 +116,16 @@ def nines(program, *words):
 
 def printed_rows(rows, page):
     """The rows of the JSON that a page has. It may merge the current design with its fixes, but
-    only if they change no column."""
+    only if they change no column. A size on too few nodes may give way to that size on more."""
+    def is_printed(row):
+        return re.search(rf"{re.escape(row['title'])}[ *]*(\||</text>)", page)
+
     now = next(row for row in rows if row["current"])
+    rows = [row for row in rows
+            if row["design"] == now["design"] or row["recommended"] or is_printed(row)
+            or not any(other["design"].startswith(row["design"] + " on ") for other in rows)]
     fixed = [row for row in rows if row["design"] == now["design"] and row is not now]
-    if not fixed or re.search(rf"{re.escape(fixed[0]['title'])}[ *]*(\||</text>)", page):
+    if not fixed or is_printed(fixed[0]):
         return rows
     fixed, = fixed
     assert all(now[key] == fixed[key] for key in ("survives", "verdict")) and \

@@ -90,7 +90,8 @@ def selector(app):
 
 
 def placement(design, host, zones):
-    """By workload: its waiting pods, and the nodes and zones of the others. None if refused."""
+    """By workload: its waiting pods, the nodes and zones of the others, and all its pods.
+    None if the design is refused."""
     done = nines("place", design, "-f", host, "-o", "json")
     if done.returncode == 2:
         return None
@@ -98,7 +99,7 @@ def placement(design, host, zones):
     for pod in json.loads(done.stdout)["pods"]:
         nodes[pod["pod"].rpartition("-")[0]].append(pod.get("node"))
     return {name: (own.count(None), len(set(own) - {None}),
-                   len({zones[int(node[1:])] for node in own if node}))
+                   len({zones[int(node[1:])] for node in own if node}), len(own))
             for name, own in nodes.items()}
 
 
@@ -123,12 +124,14 @@ def patched(seed, folder):
         write_nodes(host, zones)
         before, after = placement(old, host, zones), placement(new, host, zones)
         assert after is not None or before is None, f"{name}: the patched design is refused"
-        for workload, (waiting, n_nodes, n_zones) in (before or {}).items():
+        for workload, (waiting, n_nodes, n_zones, _) in (before or {}).items():
             now = after[workload]
+            # A comparison may recommend fewer replicas, which then take fewer nodes.
+            n_nodes, n_zones = min(n_nodes, now[3]), min(n_zones, now[3])
             # If pods waited already, a further replica waits with them.
             assert (now[0] == 0 or waiting > 0 or may_wait) and now[1] >= n_nodes and \
                 now[2] >= n_zones, f"{command[0]}, {name}: {workload} had {before[workload]} " \
-                f"(waiting pods, nodes, zones), and has {now}\n    {design}"
+                f"(waiting pods, nodes, zones, pods), and has {now}\n    {design}"
     return "patched"
 
 
