@@ -132,7 +132,9 @@ def check_size(design, settings, most_zones, most_members):
     nodes = zones * int(given.get("host.whatIf.nodes", 0)) or design.nodes
     assert zones <= most_zones, f"{zones} zones, but {most_zones} are enough"
     assert members <= most_members, f"{members} members, but {most_members} are enough"
-    assert design.path not in (REPLICAS, DEPLOYED) or members <= nodes, "members share a node"
+    has_quorum = design.path in (REPLICAS, DEPLOYED) and \
+        given.get("controlPlane.backingStore.database.external.enabled") != "true"
+    assert not has_quorum or members <= nodes, "members share a node"
     assert nodes >= design.nodes, "the cluster shrinks"
     assert nodes < max(design.nodes, members, 3) + 2 * zones, f"{nodes} nodes are too many"
 
