@@ -34,4 +34,4 @@ done
 thirty=(run "$(many 30)" --set 'host.nodePools[0].count=10' -o json)
 row "30 workloads, 150 pods: a Deployment judged" "${thirty[@]}" --service web1
 row "30 workloads, 150 pods: a quorum judged" "${thirty[@]}" --service zk3
-row "100 workloads: a Deployment judged" run "$(many 100)" --service web1
+SEEDS=8 row "100 workloads: a Deployment judged" run "$(many 100)" --service web1
