@@ -44,5 +44,5 @@ for spread in 0 1; do
         awk -v spread=$spread -v changed=$changed -f tests/bench/spread.awk >"$work/shop-$spread$changed.yaml"
     done
 done
-row "audit OLD NEW: 16 services, one is changed" audit "$work"/shop-0[01].yaml -o markdown
+SEEDS=4 row "audit OLD NEW: 16 services, one is changed" audit "$work"/shop-0[01].yaml -o markdown
 row "audit OLD NEW: all share a soft spread constraint" audit "$work"/shop-1[01].yaml -o markdown
