@@ -130,6 +130,7 @@ static const char *etcd_system(struct ha_design *design)
     const char *parts = "";
     const char *votes = "";
 
+    SIM_CHECK(design->host.n_zones > 0);
     add_zone(&zone);
     add_machine(&member);
     add_row(&member, HA_PARAM_ETCD_CRASH_RATE, HA_PARAM_ETCD_RESTART);

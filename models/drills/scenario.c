@@ -97,9 +97,11 @@ void ha_scenario_place(const struct ha_scenario *s, struct sim_err *err)
 
     sim_arena_init(&arena);
     for (uint32_t i = 0; i < s->n_sets; i++) {
+        const char *flag =
+            sim_arena_printf(&arena, "--set %s", ha_shown_setting(&arena, s->set[i]));
+
         if (strncmp(old.file, "--set ", 6) == 0 && /* a long one is cut there */
-            strncmp(ha_shown_setting(&arena, s->set[i]), old.file + 6,
-                    strlen(old.file + 6)) == 0) {
+            strncmp(flag, old.file, strlen(old.file)) == 0) {
             ha_yaml_error(err, list->item[i], "%s", old.message);
             err->code = old.code;
             sim_err_hint(err, "%s", old.hint);

@@ -33,6 +33,7 @@
 #include "models/kube/kube_delays.h"
 #include "models/scheduler/moved_pods.h"
 #include "models/text/shown_values.h"
+#include "sim/check.h"
 
 #define API_PER_S 20.0
 
@@ -292,6 +293,7 @@ static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
         add_staying(l, pod);
         return;
     }
+    SIM_CHECK(!is_explained || l->out.n_no_room > 0);
     if (l->out.n_no_room++ == 0 || (!is_explained && is_resource(why.short_of))) {
         l->out.pending = *pod;
         l->out.short_of = why.short_of;

@@ -75,6 +75,24 @@ static const struct ha_yaml *root_of(const struct ha_design *design,
     return NULL;
 }
 
+/* Returns the value of a key, or NULL, and moves *place to it. */
+static const struct ha_yaml *enter_map(const struct ha_yaml *map, const char *key,
+                                       struct ha_origin *place)
+{
+    const struct ha_yaml *value = NULL;
+
+    for (uint32_t i = 0; i < map->n; i++) {
+        if (strcmp(map->entry[i].key, key) == 0) {
+            value = map->entry[i].value;
+            const struct ha_origin at =
+                value->kind == HA_YAML_SCALAR ? value->place : map->entry[i].place;
+
+            *place = at.file != NULL ? at : *place; /* a reader may have made it */
+        }
+    }
+    return value;
+}
+
 /* Returns the value at a path, or NULL. *place is that of the last step that exists.
  * The path is NULL if an operator's resource has no key for a setting of its pods. */
 static const struct ha_yaml *follow(const struct ha_lint *lint, const char *text,
@@ -103,16 +121,7 @@ static const struct ha_yaml *follow(const struct ha_lint *lint, const char *text
             below = node->kind == HA_YAML_LIST && i < node->n ? node->item[i] : NULL;
             *place = below != NULL ? below->place : *place;
         }
-        for (uint32_t i = 0; node->kind == HA_YAML_MAP && i < node->n; i++) {
-            if (strcmp(node->entry[i].key, step) == 0) {
-                below = node->entry[i].value;
-                const struct ha_origin at =
-                    below->kind == HA_YAML_SCALAR ? below->place : node->entry[i].place;
-
-                *place = at.file != NULL ? at : *place; /* a reader may have made it */
-            }
-        }
-        node = below;
+        node = node->kind == HA_YAML_MAP ? enter_map(node, step, place) : below;
     }
     return node;
 }

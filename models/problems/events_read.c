@@ -16,6 +16,7 @@
 
 #include "models/blocks/blocks_internal.h"
 #include "models/problems/exact_problem.h"
+#include "sim/check.h"
 
 enum { MAX_VARIABLES = 4096, MAX_EVENTS = 20000, MAX_PARAMETERS = 4096 };
 
@@ -284,6 +285,7 @@ static void link_events(struct sim_arena *arena, struct problem_events *events,
     uint32_t *mark = sim_arena_calloc(arena, events->n_events, sizeof *mark);
     uint32_t *found = sim_arena_calloc(arena, events->n_events, sizeof *found);
     for (uint32_t e = 0; e < events->n_events; e++) {
+        SIM_CHECK(event != NULL);
         uint32_t n = 0;
         found[n++] = e; /* the event that fired is no longer armed */
         mark[e] = e + 1;

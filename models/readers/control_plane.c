@@ -28,9 +28,8 @@
  * Sources: kubernetes/kubeadm (manifests of the static pods: requests, livenessProbe
  * 10 s x 8); Cluster API documentation, MachineHealthCheck (300 s).
  *
- * CoreDNS runs on the nodes of the API servers, with 2 replicas as in kubeadm; k3s and
- * vCluster have one. A controller of k0s has no kubelet unless it is a worker too, and
- * then no CoreDNS is simulated. Leaves out: worker nodes.
+ * CoreDNS has 2 replicas as in kubeadm; k3s and vCluster have one. A controller of k0s
+ * runs none, unless it is a worker too. Leaves out: worker nodes.
  */
 #include "models/readers/control_plane.h"
 

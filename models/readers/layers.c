@@ -451,6 +451,26 @@ static int unknown_kind(const struct ha_yaml *node, struct sim_err *err)
     return code;
 }
 
+static int add_own_kind(struct ha_layers *l, struct ha_yaml *doc, const char *kind,
+                        const char *path, struct sim_err *err)
+{
+    int code = check_version(doc, err);
+
+    if (code == 0) {
+        code = check_names(doc, err);
+    }
+    if (code == 0 && strcmp(kind, "Host") == 0) {
+        code = ha_layers_add_host(l, doc, path, err);
+    } else if (code == 0 && strcmp(kind, "Catalog") == 0) {
+        code = add_catalog(l, doc, err);
+    } else if (code == 0 && strcmp(kind, "ControlPlane") == 0) {
+        code = ha_layers_add_control_plane(l, doc, path, err);
+    } else if (code == 0) {
+        code = add_design(l, doc, path, err);
+    }
+    return code;
+}
+
 static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *path,
                         struct sim_err *err)
 {
@@ -487,20 +507,7 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
     if (!is_own_kind(kind)) {
         return unknown_kind(kind_node, err);
     }
-    code = check_version(doc, err);
-    if (code == 0) {
-        code = check_names(doc, err);
-    }
-    if (code == 0 && strcmp(kind, "Host") == 0) {
-        code = ha_layers_add_host(l, doc, path, err);
-    } else if (code == 0 && strcmp(kind, "Catalog") == 0) {
-        code = add_catalog(l, doc, err);
-    } else if (code == 0 && strcmp(kind, "ControlPlane") == 0) {
-        code = ha_layers_add_control_plane(l, doc, path, err);
-    } else if (code == 0) {
-        code = add_design(l, doc, path, err);
-    }
-    return code;
+    return add_own_kind(l, doc, kind, path, err);
 }
 
 void ha_layers_init(struct ha_layers *layers, struct sim_arena *arena,

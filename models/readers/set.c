@@ -28,7 +28,6 @@
 #include "models/readers/application_input.h"
 #include "models/design/object_keys.h"
 #include "models/readers/regions_input.h"
-#include "models/readers/machine_order.h"
 #include "models/readers/set_object.h"
 #include "models/text/set_path.h"
 #include "models/text/shown_values.h"
@@ -292,7 +291,9 @@ static void mark_edits(struct ha_yaml *value, const struct ha_yaml *old)
                            strcmp(ha_yaml_text(value, ""), ha_yaml_text(old, "")) != 0;
     }
     for (uint32_t i = 0; i < ha_yaml_count(value); i++) {
-        mark_edits(value->item[i], i < ha_yaml_count(old) ? old->item[i] : NULL);
+        const bool has_old = old != NULL && i < ha_yaml_count(old);
+
+        mark_edits(value->item[i], has_old ? old->item[i] : NULL);
     }
 }
 
@@ -464,14 +465,6 @@ static int set_one(struct setter *s, struct ha_yaml *value)
         return apply(s, 0, l->overlay, NULL, value);
     }
     if (l->control_plane != NULL) {
-        const struct ha_yaml *zones = ha_yaml_get(l->control_plane, "zones");
-
-        /* zones[2]=c makes a map of zones a list, over which the nodes are spread. */
-        if (strcmp(root, "zones") == 0 && is_deeper && s->path.step[1].is_item &&
-            ha_zones_count_machines(zones) > 0) {
-            ha_yaml_set(s->arena, l->control_plane, "zones",
-                        ha_zone_names(s->arena, zones));
-        }
         return apply(s, 0, l->control_plane, NULL, value);
     }
     return apply(s, strcmp(root, "vcluster") == 0 && is_deeper ? 1 : 0, l->values,

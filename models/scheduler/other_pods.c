@@ -66,7 +66,7 @@ double ha_sched_share_full(double usage)
     return usage >= 1 ? 1 : usage > 0 ? (double)n / HA_SCHED_LEVELS : 0;
 }
 
-/* The last bisection for a resource. It is dear, and most nodes are like the one before. */
+/* The last bisection for a resource. Most nodes are like the one before them. */
 struct solved {
     double mean, middle;
 };

@@ -118,8 +118,8 @@ static void describe_groups(struct sim_bias_plan *plan)
     for (uint32_t c = 0; c < plan->n_clocks; c++) {
         const uint8_t cause = model->slot[plan->clock_slot[c]].cause;
 
-        causes[plan->clock_group[c]] |=
-            UINT64_C(1) << (cause < SIM_MAX_CAUSES ? cause : SIM_MAX_CAUSES);
+        causes[plan->clock_group[c]] |= UINT64_C(1)
+                                        << (cause < SIM_MAX_CAUSES ? cause : 0);
     }
     for (uint32_t g = 0; g < plan->n_groups; g++) {
         uint64_t n_equal = 0;
