@@ -187,7 +187,7 @@ static int fix_all(const struct asked *a, const struct cli_lint_answer *answer,
 
         if (prices->of[i].is_harmful) {
             /* A risk to the data matters more than seconds of downtime. */
-            const char *risk = ha_fix_risk(lint->arena, lint->design, f);
+            const char *risk = ha_fix_risk(lint->arena, lint->design, f).text;
 
             fprintf(stderr, "nines: note: %s: %s is not %s, because %s\n",
                     ha_printable(lint->arena, cli_place_words(lint->arena, f)),

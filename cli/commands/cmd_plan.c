@@ -140,7 +140,7 @@ static void write_risks(FILE *out, struct ha_plan *plan)
         const struct ha_lint_finding f = {
             .rule = &ha_setting_rule, .n_fixes = 1, .fix = {r->set[i]}};
         const char *words[] = {ha_migration_of(arena, &base->design, &f),
-                               ha_fix_risk(arena, &base->design, &f)};
+                               ha_fix_risk(arena, &base->design, &f).text};
 
         for (int k = 0; k < 2; k++) {
             if (words[k] != NULL && strstr(said, words[k]) == NULL) {

@@ -296,6 +296,25 @@ static int print_patch(const struct cli_fix_flags *flags, const struct ha_fixes 
 
 /* ---- a diff ---- */
 
+/* Returns a copy that patches its risky fixes too, or `lint` itself if it has none. */
+static const struct ha_lint *with_risky_fixes(struct sim_arena *arena,
+                                              const struct ha_lint *lint)
+{
+    struct ha_lint *copy = NULL;
+
+    for (uint32_t i = 0; i < lint->n; i++) {
+        if (lint->finding[i].withheld.kind != HA_WITHHELD_RISK) {
+            continue;
+        }
+        if (copy == NULL) {
+            copy = sim_arena_alloc(arena, sizeof(*copy));
+            *copy = *lint;
+        }
+        copy->finding[i].left_out = NULL;
+    }
+    return copy != NULL ? copy : lint;
+}
+
 /* Files that cannot take a fix are refused also if that fix waits for --step, because
  * the command that names it would fail. */
 static int apply(struct ha_fixed_texts *texts, const struct ha_fixes *fixes,
@@ -309,15 +328,8 @@ static int apply(struct ha_fixed_texts *texts, const struct ha_fixes *fixes,
 
     all.lint = lints;
     for (uint32_t i = 0; i < fixes->n_lints; i++) {
-        struct ha_lint *named = sim_arena_alloc(arena, sizeof(*named));
-
-        *named = *fixes->lint[i];
-        lints[i] = named;
-        for (struct ha_lint_finding *f = named->finding; f < named->finding + named->n;
-             f++) {
-            f->left_out = f->withheld.kind == HA_WITHHELD_RISK ? NULL : f->left_out;
-            waits = waits || f->withheld.kind == HA_WITHHELD_RISK;
-        }
+        lints[i] = with_risky_fixes(arena, fixes->lint[i]);
+        waits = waits || lints[i] != fixes->lint[i];
     }
     if (waits && ha_fixes_apply(texts, &all, err) != 0) {
         return -(int)err->code;

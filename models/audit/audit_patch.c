@@ -151,10 +151,10 @@ static struct ha_lint_finding keep_finding(struct ha_audit *a, const struct patc
         keep_object(a, p->row->request.slice, objects,
                     ha_set_path_of(&p->all->arena, path).step[0].text);
     }
-    const char **texts[] = {&f.place.file,    &f.why,       &f.service,
-                            &f.title,         &f.needs,     &f.remark,
-                            &f.left_out,      &f.migration, &f.withheld.why,
-                            &f.withheld.step, &f.assumption};
+    const char **texts[] = {&f.place.file,    &f.why,        &f.service,
+                            &f.title,         &f.needs,      &f.remark,
+                            &f.left_out,      &f.migration,  &f.withheld.why,
+                            &f.withheld.step, &f.assumption, &f.withheld.plain};
 
     for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++) {
         *texts[i] = copy(a, *texts[i]);

@@ -95,13 +95,15 @@ void ha_scenario_place(const struct ha_scenario *s, struct sim_err *err)
     const struct sim_err old = *err;
     struct sim_arena arena;
 
+    if (strncmp(old.file, "--set ", 6) != 0) {
+        return;
+    }
     sim_arena_init(&arena);
     for (uint32_t i = 0; i < s->n_sets; i++) {
         const char *flag =
             sim_arena_printf(&arena, "--set %s", ha_shown_setting(&arena, s->set[i]));
 
-        if (strncmp(old.file, "--set ", 6) == 0 && /* a long one is cut there */
-            strncmp(flag, old.file, strlen(old.file)) == 0) {
+        if (strncmp(flag, old.file, strlen(old.file)) == 0) { /* a long one is cut */
             ha_yaml_error(err, list->item[i], "%s", old.message);
             err->code = old.code;
             sim_err_hint(err, "%s", old.hint);

@@ -44,7 +44,7 @@ void ha_fix_name_assumption(struct sim_arena *arena, const struct ha_design *des
                             : ha_chart_new_key_words(arena, design, f->fix[k]);
         f->assumption_at = k;
     }
-    const char *risk = ha_fix_risk(arena, design, f);
+    const char *risk = ha_fix_risk(arena, design, f).text;
 
     if (risk != NULL && f->assumption == NULL &&
         !ha_migration_can_harm(arena, design, f)) {

@@ -117,7 +117,8 @@ static bool may_lock_out(const struct ha_design *design, const struct ha_workloa
 }
 
 static const char *of_workload(struct sim_arena *arena, const struct ha_design *design,
-                               const struct ha_workload *w, const char *setting)
+                               const struct ha_workload *w, const char *setting,
+                               const char **hint)
 {
     if (replicas_after(w, setting) < w->replicas && w->has_volume &&
         w->object != NULL && !ha_is_made_by_operator(w->object)) {
@@ -147,9 +148,10 @@ static const char *of_workload(struct sim_arena *arena, const struct ha_design *
                     w->title);
     }
     if (adds_first_probe(w, setting) && may_lock_out(design, w)) {
+        *hint = "First set podManagementPolicy: Parallel, and publishNotReadyAddresses "
+                "in its headless Service";
         return TEXT("if the port of %s opens only with its peers, no pod would become "
-                    "Ready after all have stopped. First set podManagementPolicy: "
-                    "Parallel, and publishNotReadyAddresses in its headless Service",
+                    "Ready after all have stopped",
                     w->title);
     }
     return NULL;
@@ -176,8 +178,9 @@ static bool guards_needed_pods(struct sim_arena *arena, const struct ha_design *
            ha_lint_budget_of(&lint, &pods).n_pods == pods.workload->replicas;
 }
 
-const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
-                        const struct ha_lint_finding *f)
+/* Sets *hint to a sentence on what to type, if there is one. */
+static const char *of_fix(struct sim_arena *arena, const struct ha_design *running,
+                          const struct ha_lint_finding *f, const char **hint)
 {
     const char *why = NULL;
 
@@ -198,17 +201,27 @@ const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running
         const struct ha_workload *w = ha_blindly_scaled(running, f->fix[k]);
 
         if (w != NULL) {
-            return TEXT("%s pods of %s may split its data or do a job twice. If they "
-                        "can run side by side, add --set workloads.%s.scales=true",
-                        w->replicas == 1 ? "two" : "more", w->title,
-                        ha_escaped_key(arena, w->name));
+            *hint =
+                TEXT("If they can run side by side, add --set workloads.%s.scales=true",
+                     ha_escaped_key(arena, w->name));
+            return TEXT("%s pods of %s may split its data or do a job twice",
+                        w->replicas == 1 ? "two" : "more", w->title);
         }
         for (uint32_t i = 0; why == NULL && i < running->n_workloads; i++) {
-            why = of_workload(arena, running, running->workload[i], f->fix[k]);
+            why = of_workload(arena, running, running->workload[i], f->fix[k], hint);
         }
     }
     for (uint32_t k = 0; why == NULL && k < f->n_fixes; k++) {
         why = spreads_blindly(arena, running, f->fix[k]) ? ha_spread_risk : NULL;
     }
     return why;
+}
+
+struct ha_hinted ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
+                             const struct ha_lint_finding *f)
+{
+    const char *hint = NULL;
+    const char *why = of_fix(arena, running, f, &hint);
+
+    return (struct ha_hinted){hint != NULL ? TEXT("%s. %s", why, hint) : why, why};
 }

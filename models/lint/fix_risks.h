@@ -10,8 +10,8 @@ extern const char ha_spread_risk[];
 
 /* Why applying a fix as it stands can lose or split data, or stop the service; NULL if
  * it cannot. It continues "because". `running` is the design of the user's files. */
-const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
-                        const struct ha_lint_finding *f);
+struct ha_hinted ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
+                             const struct ha_lint_finding *f);
 
 /* The workload that a setting gives a second pod or a further member, if nothing
  * vouches that this is safe; else NULL. */

@@ -56,6 +56,13 @@ enum ha_fix_kind {
     HA_FIX_HOST
 };
 
+/* Holds a text in two forms. `text` includes hints for the user, such as flags, keys
+ * and lines of files. `plain` omits them, and is meant for slides, whose audience does
+ * not run nines. Either form may be NULL. */
+struct ha_hinted {
+    const char *text, *plain;
+};
+
 /* Why a patch lacks a fix, until the user names that fix with `lint --step`. */
 enum ha_withheld_kind {
     HA_WITHHELD_NOT,
@@ -67,6 +74,7 @@ struct ha_withheld {
     enum ha_withheld_kind kind;
     const char *why;  /* continues "because" */
     const char *step; /* the argument of --step; "" if the settings are the arguments */
+    const char *plain; /* `why` without a hint on what to type */
 };
 
 struct ha_lint_finding {

@@ -29,7 +29,7 @@
  * 10 s x 8); Cluster API documentation, MachineHealthCheck (300 s).
  *
  * CoreDNS has 2 replicas as in kubeadm; k3s and vCluster have one. A controller of k0s
- * runs none, unless it is a worker too. Leaves out: worker nodes.
+ * has no kubelet and runs none, unless it is a worker too. Leaves out: worker nodes.
  */
 #include "models/readers/control_plane.h"
 

@@ -109,7 +109,8 @@ static enum sim_bias_trait trait_of(const struct sim_cause_traits *traits,
 }
 
 /* A group has a trait when the causes of all its timers have. It is named after them,
- * and groups with equal causes are counted. */
+ * and groups with equal causes are counted. SIM_NO_CAUSE has no bit, and counts as
+ * cause 0. */
 static void describe_groups(struct sim_bias_plan *plan)
 {
     const struct sim_model *model = plan->model;

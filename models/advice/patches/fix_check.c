@@ -348,7 +348,7 @@ void ha_fix_withhold(const struct ha_lint *lint, struct ha_lint_finding *f,
                      enum ha_withheld_kind kind, const char *why)
 {
     SIM_CHECK(kind != HA_WITHHELD_NOT && why != NULL);
-    f->withheld = (struct ha_withheld){kind, why, step_word(lint, f)};
+    f->withheld = (struct ha_withheld){kind, why, step_word(lint, f), why};
     f->left_out = why;
 }
 
@@ -540,17 +540,18 @@ static void withhold(struct ha_lint *lint, const struct ha_design_request *reque
 
     for (uint32_t i = 0; i < lint->n; i++) {
         struct ha_lint_finding *f = &lint->finding[i];
-        const char *why = NULL;
+        struct ha_hinted why = {NULL, NULL};
 
         if (ha_lint_is_patched(f)) {
             why = ha_fix_risk(lint->arena, lint->design, f);
-            why = why != NULL ? why : ha_fix_lacks_quota(lint, request, i);
+            why = why.text != NULL ? why : ha_fix_lacks_quota(lint, request, i);
         }
         /* A hard spread puts no data at risk; the patch tells of it. */
-        lint->has_risk |= why != NULL && why != ha_spread_risk;
-        is_any_risky = is_any_risky || why != NULL;
-        if (why != NULL && !lint->may_lose_data) {
-            ha_fix_withhold(lint, f, HA_WITHHELD_RISK, why);
+        lint->has_risk |= why.text != NULL && why.text != ha_spread_risk;
+        is_any_risky = is_any_risky || why.text != NULL;
+        if (why.text != NULL && !lint->may_lose_data) {
+            ha_fix_withhold(lint, f, HA_WITHHELD_RISK, why.text);
+            f->withheld.plain = why.plain;
         }
     }
     if (is_any_risky && !lint->may_lose_data) {

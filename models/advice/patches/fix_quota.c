@@ -37,34 +37,37 @@ static struct ha_lint only_patched(const struct ha_lint *lint, uint32_t n)
     return own;
 }
 
-const char *ha_fix_lacks_quota(const struct ha_lint *lint,
-                               const struct ha_design_request *request, uint32_t at)
+struct ha_hinted ha_fix_lacks_quota(const struct ha_lint *lint,
+                                    const struct ha_design_request *request,
+                                    uint32_t at)
 {
     struct ha_quota_use with[HA_QUOTA_USES];
     struct ha_quota_use without[HA_QUOTA_USES];
+    struct ha_hinted why = {NULL, NULL};
 
     if (!has_quota(lint, request)) {
-        return NULL;
+        return why;
     }
     const struct ha_lint own = only_patched(lint, at + 1);
     const uint32_t n = ha_lint_quota_uses(&own, request, NULL, with);
 
     if (ha_lint_quota_uses(&own, request, &own.finding[at], without) != n) {
-        return NULL; /* it depends on a fix that is left out */
+        return why; /* it depends on a fix that is left out */
     }
     for (uint32_t k = 0; k < n; k++) {
         const char *key = with[k].key;
 
         if (with[k].need > without[k].need &&
             ha_quota_is_written(lint->design, NULL, key)) {
-            return HA_LINT_TEXT(lint,
-                                "it takes %s of %s from the tenant, in a quota that "
-                                "you set. The command below raises that quota too",
-                                ha_quota_amount(key, with[k].need - without[k].need).s,
-                                key);
+            why.plain = HA_LINT_TEXT(
+                lint, "it takes %s of %s from the tenant, in a quota that you set",
+                ha_quota_amount(key, with[k].need - without[k].need).s, key);
+            why.text = HA_LINT_TEXT(lint, "%s. The command below raises that quota too",
+                                    why.plain);
+            break;
         }
     }
-    return NULL;
+    return why;
 }
 
 void ha_fixes_raise_quota(struct ha_lint *lint, const struct ha_design_request *request)

@@ -12,8 +12,9 @@
 /* Checks whether the fix of finding number `at` needs a higher quota limit that only
  * the user may raise. The patch's earlier fixes are applied first. Returns the reason
  * as a clause to print after "because", or NULL if no such limit is in the way. */
-const char *ha_fix_lacks_quota(const struct ha_lint *lint,
-                               const struct ha_design_request *request, uint32_t at);
+struct ha_hinted ha_fix_lacks_quota(const struct ha_lint *lint,
+                                    const struct ha_design_request *request,
+                                    uint32_t at);
 
 /* Appends a finding whose fix raises each quota limit by the amount that the patch's
  * other fixes add. */

@@ -102,8 +102,7 @@ static const char *risky_words(struct list *f, const struct ha_advice_patch *pat
 }
 
 /* Warns once of each harm that the steps can do. A hard spread puts no data at risk, so
- * only the details and the patch tell of it. A reason's second sentence says what to
- * type or check, which is of no use on a slide. */
+ * only the details and the patch tell of it. */
 static void add_risks(struct list *f, const struct ha_decision *d)
 {
     const struct ha_lint *lint = d->patch.lint;
@@ -118,14 +117,10 @@ static void add_risks(struct list *f, const struct ha_decision *d)
         const char *steps = risky_words(f, &d->patch, &left, why);
 
         if (steps != NULL && why != ha_spread_risk) {
-            const char *hint = strstr(why, ". ");
-            const int n_plain =
-                (int)(hint != NULL ? (size_t)(hint - why) : strlen(why));
-
             add(f, HA_LABEL_WARNING,
-                (struct ha_hinted){
-                    TEXT("It is risky to %s, because %s.", steps, why),
-                    TEXT("It is risky to %s, because %.*s.", steps, n_plain, why)});
+                (struct ha_hinted){TEXT("It is risky to %s, because %s.", steps, why),
+                                   TEXT("It is risky to %s, because %s.", steps,
+                                        left.finding[i].withheld.plain)});
         }
     }
 }

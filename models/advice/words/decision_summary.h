@@ -14,13 +14,6 @@
 #include "models/advice/verdict.h"
 #include "models/advice/words/decision_columns.h"
 
-/* Holds a text in two forms. `text` includes hints for the user, such as flags, keys
- * and lines of files. `plain` omits them, and is meant for slides, whose audience does
- * not run nines. Either form may be NULL. */
-struct ha_hinted {
-    const char *text, *plain;
-};
-
 /* Holds one change of the recommended row in the plain form, as the two cells of a
  * slide. Both begin with a capital, and have no full stop. */
 struct ha_change_words {

@@ -12,6 +12,7 @@
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/operators.h"
 #include "models/text/shown_values.h"
+#include "sim/check.h"
 
 #define STORAGE_KEYS "storage|persist|volumeclaim|volumespec|pvc|disksize|volume$"
 #define SIZE_KEYS    "torage|ersist|olume|pvc|disk" /* also as a later word of a key */
@@ -58,6 +59,7 @@ static const char *count_key(const struct ha_yaml *map)
         const char *key = map->entry[i].key;
         int64_t n = 0;
 
+        SIM_CHECK(key != NULL);
         if (ha_is_among(key, COUNT_KEYS) && ha_yaml_int(map->entry[i].value, &n) &&
             n >= 0 && n <= MOST_PODS) {
             return key;
