@@ -120,9 +120,8 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
     tell_left_out(decision);
     if (patch->lint == NULL || patch->lint->n == 0) {
         fprintf(stderr, "nines: note: no recommended step changes a file%s\n",
-                decision->path.wishes.is_untried
-                    ? "; a run of fixed length patches only free fixes"
-                    : "");
+                decision->path.wishes.is_untried ? "; this run patches only free fixes"
+                                                 : "");
     } else {
         own.is_of_advice = true;
         patch->lint = sim_arena_calloc(patch->lint->arena, 1, sizeof(*patch->lint));

@@ -516,6 +516,16 @@ policies: {resourceQuota: {enabled: true$1}}" >a.yaml
     refute grep '+ *replicas: 2' r.html
 }
 
+@test "a slide gives the reason of a risk, and only the screen says what to type" {
+    { web 1 && service; } >a.yaml
+    nines run a.yaml --precision 30% -j 1 --charts deck
+    expect_code 0
+    out_has workloads.web.scales=true
+    pdftotext deck/slides.pdf - | tr '\n' ' ' >slides.txt
+    grep -q 'may split its data or do a job twice\.' slides.txt
+    refute grep 'side by side' slides.txt
+}
+
 @test "a Service's selector changes only with --step, and never to a less similar workload" {
     { web 2; service | sed 's/{app: web}/{app: web, state: leading}/'; } >a.yaml
     keeps a.yaml 3 --rules empty-service

@@ -95,7 +95,7 @@ static const char *no_step_words(const struct ha_decision *d, struct ha_summary 
     const struct ha_step *untried = d->is_direct ? ha_first_untried(d) : NULL;
 
     if (d->path.wishes.is_untried) {
-        return "none, because a run of fixed length tries no changes";
+        return "none, because this run tries no changes";
     }
     if (s->recommended->row->is_lucky) {
         return TEXT(
