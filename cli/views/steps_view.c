@@ -51,15 +51,18 @@ static const char *saves(struct cli_document *doc, const struct ha_step *step)
 {
     const struct sim_estimate e = step->saved_s;
 
-    if (!e.is_known || step->service != NULL) {
+    if (!e.is_known || step->service != NULL || step->is_repair) {
         return "-";
     }
     if (fabs(e.value) < HA_SMALL_FRAC * step->level_s) {
         return "under 1%";
     }
-    if (step->state == HA_STEP_ADVISED ? e.low <= 0 && e.high >= 0
-                                       : e.low <= 0 && step->state != HA_STEP_HARMFUL) {
-        return step->state == HA_STEP_ADVISED ? "unsure" : "not significant";
+    if (e.low <= 0 && step->state != HA_STEP_ADVISED &&
+        step->state != HA_STEP_HARMFUL) {
+        return "not significant";
+    }
+    if (e.low <= 0 && e.high >= 0) {
+        return "unsure";
     }
     return cli_text(doc, "%s%s", e.value < 0 ? "-" : "", ha_step_time(fabs(e.value)).s);
 }

@@ -35,7 +35,8 @@ static void read_step(struct sim_arena *arena, const struct ha_step *step,
                         : NULL;
     price->has_cost = step->has_price;
     price->cost_usd_month = step->usd_month;
-    if (step->saved_s.value < -HA_SMALL_FRAC * step->level_s && price->is_harmful) {
+    if (price->is_harmful && step->saved_s.high < 0 &&
+        step->saved_s.value < -HA_SMALL_FRAC * step->level_s) {
         price->verdict = SIM_VERDICT_WORSE;
     } else if (step->state != HA_STEP_PRACTICE && step->saved_s.low > 0 &&
                step->saved_s.value >= HA_SMALL_FRAC * step->level_s) {

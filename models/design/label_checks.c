@@ -87,9 +87,13 @@ static int check_key(const struct ha_host *host, const struct ha_yaml *list,
 
     /* k8s pkg/apis/core/validation: ValidateSpreadConstraintNotRepeat */
     if (is_written(key) && ha_spread_would_repeat(list, item, ha_yaml_text(key, ""))) {
-        return ha_yaml_error(err, key,
-                             "the API server rejects two spread constraints with the "
-                             "same topologyKey and whenUnsatisfiable: remove one");
+        const int code =
+            ha_yaml_error(err, key,
+                          "the API server rejects two spread constraints with the "
+                          "same topologyKey and whenUnsatisfiable");
+
+        sim_err_hint(err, "remove one");
+        return code;
     }
     if (strcmp(when, "DoNotSchedule") != 0 || host->n_nodes == 0 || !is_written(key) ||
         has_key(host, ha_yaml_text(key, ""))) {

@@ -182,6 +182,14 @@ spec:
     grep -q '^  selector: {app: app}' app.yaml
 }
 
+@test "the repair of a Service is said to let requests arrive, and gets no saving" {
+    { pods Deployment 'replicas: 1' "$probe"; service | sed 's/{app: app}/{app: ap}/'; } >app.yaml
+    nines run app.yaml --precision 30% -j 1
+    out_has "so that requests arrive."
+    nines lint app.yaml --precision 30% -j 1
+    grep -E "let the Service select app's pods +- " <<<"$out"
+}
+
 @test "a Service is not empty if it selects the pods of a kind that nines does not simulate" {
     { pods Deployment 'replicas: 2' "$probe"; name=db service; } >app.yaml
     finds empty-service

@@ -128,6 +128,7 @@ struct ha_step {
     /* True if, without the step, the recommended design would miss --survive or receive
      * no requests. */
     bool is_needed;
+    bool is_repair; /* True if no request reaches the service before this step. */
     /* True if the step does harm together with other steps, so it is not tried
      * again. */
     bool is_settled;

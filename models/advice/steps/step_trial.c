@@ -374,11 +374,10 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
      * runs are too rough for that. A paid step would not, so it is called harmful only
      * beyond doubt. */
     const double sure_s = step->is_setting ? 0 : HA_WORTH_FRAC * step->level_s;
-    const bool is_shown =
-        step->saved_s.high < -sure_s || step->least_s < step->saved_s.value ||
-        (!p->all->is_direct && step->is_setting && step->least_s < -2 * small_s);
+    const bool is_harm = step->saved_s.is_known && step->least_s < -small_s;
 
-    if (step->saved_s.is_known && step->least_s < -small_s && is_shown) {
+    if (is_harm &&
+        (step->saved_s.high < -sure_s || step->least_s < step->saved_s.value)) {
         const struct ha_design *design = &step->to->variant.target->design;
 
         design = design->n_guesses > 0 ? design : &p->start->variant.target->design;
@@ -387,6 +386,9 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
                  step->saved_s.value < -small_s || design->n_guesses == 0
                      ? ""
                      : TEXT(", if %s", ha_other_reading_words(&p->all->arena, design)));
+    } else if (is_harm && !p->all->is_direct && step->is_setting &&
+               step->least_s < -2 * small_s) {
+        step->why_not = "it may add downtime";
     } else if (ha_recovery_meets(&p->start->variant.target->recovery,
                                  &p->wishes.objectives) &&
                !ha_recovery_meets(&step->to->variant.target->recovery,
@@ -509,8 +511,9 @@ void ha_path_take(struct ha_path *p, struct ha_step *step)
     step->next = NULL;
     step->why_not = NULL;
     /* The figures assume that requests arrive, so such a repair shows no gain. */
-    if (ha_lint_unreachable(&p->here->lint) != NULL &&
-        ha_lint_unreachable(&step->to->lint) == NULL) {
+    step->is_repair = ha_lint_unreachable(&p->here->lint) != NULL &&
+                      ha_lint_unreachable(&step->to->lint) == NULL;
+    if (step->is_repair) {
         step->is_needed = true;
         step->state = HA_STEP_ADVISED;
     }

@@ -115,6 +115,9 @@ struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decisio
     const struct ha_tolerance needed = d->wishes.path.survive;
     const char *failure = step->is_key ? "more failures" : NULL;
 
+    if (step->is_repair) {
+        return (struct ha_hinted){", so that requests arrive", "Requests arrive"};
+    }
     if (step->survives == HA_SURVIVES_REGION && step->finding != NULL &&
         step->finding->rule->loss == HA_LOSS_OF_ZONE) {
         failure = ha_failure_words(HA_SURVIVES_ZONE); /* The design does the rest. */

@@ -77,7 +77,8 @@ static struct ha_template_root follow(const struct ha_template *t, char *path)
         } else if (isdigit((unsigned char)step[0])) {
             const unsigned long i = strtoul(step, NULL, 10);
 
-            at.node = i < ha_yaml_count(at.node) ? at.node->item[i] : NULL;
+            at.node =
+                at.node != NULL && i < ha_yaml_count(at.node) ? at.node->item[i] : NULL;
             at.key = sim_arena_printf(t->in->arena, "%s[%lu]", at.key, i);
         } else if (rest != NULL && *rest != '\0' && follow_rest(t, &at, step, rest)) {
             break;
@@ -156,7 +157,7 @@ static bool are_all(const struct ha_template *t, const struct ha_yaml *map,
     bool are = node == NULL || node->kind == HA_YAML_LIST ||
                holds(t, ha_read_text(t->in, node, "", "")) == truth;
 
-    for (uint32_t i = 0; i < ha_yaml_count(node); i++) {
+    for (uint32_t i = 0; node != NULL && i < ha_yaml_count(node); i++) {
         are = are && holds(t, ha_read_text(t->in, node->item[i], "", "")) == truth;
     }
     return are;
