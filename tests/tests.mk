@@ -105,7 +105,7 @@ test-admission: build/nines $(B)/print-objects ## a real kube-apiserver judges t
 soak-changes: build/nines ## the check on pull requests passes ten harmless changes with 40 seeds each
 	@tests/cli/harmless_changes.py build/nines 40
 
-soak-advice: build/nines ## follow the advice for 100 random designs and 30 fleets (30 CPU minutes)
+soak-advice: build/nines ## follow the advice for 100 random designs and 30 fleets (1 CPU hour)
 	@tests/cli/followed_advice.py build/nines 1 100
 	@tests/cli/agreeing_answers.py build/nines 1 20
 	@tests/cli/honest_slides.py build/nines 1 40
