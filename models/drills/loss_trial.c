@@ -14,6 +14,10 @@
  * on fewer nodes. If the worst node has several pods, the two nodes also swap roles: a
  * PDB lets a drain stop those pods one at a time, but a crash takes all.
  *
+ * Two of the host's control plane nodes may take its API with them. A vCluster's leader
+ * then exits and cannot start again, which makes a third lost pod. So if such nodes run
+ * the vCluster's pods, a pair of them is tried too.
+ *
  * If the host drains several nodes at once (drain.concurrency), so does a trial, with
  * the worst ones. A PodDisruptionBudget decides how many pods stop together. These
  * drains need not keep pace with each other, so the crash is also tried each time that
@@ -102,6 +106,7 @@ static void strike(struct ha_trial *t, uint32_t order, uint32_t entity)
 /* The nodes that are drained at the same time. */
 struct batch {
     uint32_t n, node[MOST_DRAINED];
+    bool is_of_servers; /* the crash hits a control plane node of the host */
 };
 
 static uint32_t count_left(const struct ha_trial *t, const struct batch *b,
@@ -168,7 +173,8 @@ struct ha_trial ha_trial_begin(const struct ha_drill *drill,
 
     if (node != NO_NODE) {
         strike(&maintained, HA_FM_NODE_DRAIN, node);
-        await_evictions(&maintained, &(struct batch){1, {node}}, HA_ALL_WORKLOADS, 0);
+        await_evictions(&maintained, &(struct batch){.n = 1, .node = {node}},
+                        HA_ALL_WORKLOADS, 0);
         sim_script_play(maintained.script, maintained.from_s);
     }
     if (node != NO_NODE && k.head->n_drains == 0 && find_down(&maintained) == 0) {
@@ -350,18 +356,22 @@ static void crash_other(const struct ha_trial *t, const struct batch *b,
             emptiest = b->node[i];
         }
     }
-    try_node(t, ha_worst_node(&k, workload, emptiest), worst);
+    try_node(t,
+             b->is_of_servers ? ha_worst_server(&k, workload, HA_DUTY_SERVER, emptiest)
+                              : ha_worst_node(&k, workload, emptiest),
+             worst);
 }
 
 static void lose_in_batch(struct ha_trial *t, uint32_t w, uint32_t first,
-                          struct ha_loss_outcome *worst)
+                          bool is_of_servers, struct ha_loss_outcome *worst)
 {
-    const struct batch b = drain_worst(t, w, first);
+    struct batch b = drain_worst(t, w, first);
     const uint32_t n_own = count_left(t, &b, w);
 
     if (b.n == 0) {
         return;
     }
+    b.is_of_servers = is_of_servers;
     t->outcome.has_moved_pods = b.n > 1;
     await_evictions(t, &b, HA_ALL_WORKLOADS, count_left(t, &b, HA_ALL_WORKLOADS) - 1);
     crash_other(t, &b, w, worst);
@@ -378,6 +388,21 @@ static void lose_in_batch(struct ha_trial *t, uint32_t w, uint32_t first,
     }
 }
 
+static void lose_two_servers(const struct ha_trial *start,
+                             struct ha_loss_outcome *worst)
+{
+    const struct ha_kube k = view_of(start);
+    const uint32_t w = start->drill->plan->design->vcluster.cp->index;
+    const uint32_t first = ha_worst_server(&k, w, HA_DUTY_SERVER, NO_NODE);
+    struct ha_trial t;
+
+    if (ha_worst_server(&k, w, HA_DUTY_SERVER, first) != NO_NODE) {
+        branch(&t, start);
+        lose_in_batch(&t, w, first, true, worst);
+        sim_script_free(t.script);
+    }
+}
+
 void ha_trial_lose_in_drain(const struct ha_trial *start, struct ha_loss_outcome *worst)
 {
     const struct ha_kube k = view_of(start);
@@ -391,8 +416,11 @@ void ha_trial_lose_in_drain(const struct ha_trial *start, struct ha_loss_outcome
 
             branch(&t, start);
             lose_in_batch(&t, w, turn == 0 ? fullest : ha_worst_node(&k, w, fullest),
-                          worst);
+                          false, worst);
             sim_script_free(t.script);
         }
+    }
+    if (start->drill->plan->design->vcluster.has_syncer) {
+        lose_two_servers(start, worst);
     }
 }

@@ -146,7 +146,8 @@ static uint32_t node_of(const struct study *s, const struct ha_kube *k,
     const struct ha_program *program = s->drill.plan->program[suspect->program].program;
 
     if (suspect->why == HOST_SERVER) {
-        return ha_worst_server(k, program->workload->index, s->frail_duties);
+        return ha_worst_server(k, program->workload->index, s->frail_duties,
+                               HA_NO_WORST_NODE);
     }
     return ha_suspect_node(k, suspect->program, suspect->why == LEADER);
 }

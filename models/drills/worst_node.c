@@ -134,7 +134,8 @@ uint32_t ha_worst_node(const struct ha_kube *k, uint32_t workload, uint32_t drai
     return worst;
 }
 
-uint32_t ha_worst_server(const struct ha_kube *k, uint32_t workload, unsigned duties)
+uint32_t ha_worst_server(const struct ha_kube *k, uint32_t workload, unsigned duties,
+                         uint32_t drained)
 {
     uint32_t worst = HA_NO_WORST_NODE;
     uint32_t most = 0;
@@ -143,7 +144,7 @@ uint32_t ha_worst_server(const struct ha_kube *k, uint32_t workload, unsigned du
         const bool has_duty = (ha_infra_duties(&k->infra, node) & duties) != 0;
         const uint32_t n = has_duty ? ha_count_pods_on(k, node, workload) : 0;
 
-        if (n > most) {
+        if (n > most && node != drained) {
             most = n;
             worst = node;
         }

@@ -18,8 +18,10 @@
 uint32_t ha_worst_node(const struct ha_kube *k, uint32_t workload, uint32_t drained);
 
 /* Of the nodes that have one of these duties (bits of enum ha_duty), returns the one
- * with most pods of the workload. Returns HA_NO_WORST_NODE if they have none. */
-uint32_t ha_worst_server(const struct ha_kube *k, uint32_t workload, unsigned duties);
+ * with most pods of the workload, but not `drained`. Returns HA_NO_WORST_NODE if they
+ * have none. */
+uint32_t ha_worst_server(const struct ha_kube *k, uint32_t workload, unsigned duties,
+                         uint32_t drained);
 
 /* Returns a bit for each service that loses its quorum or its last replica if both
  * nodes are gone. Either node may be HA_NO_WORST_NODE. */

@@ -99,6 +99,12 @@ inventory() {
         trace "${design[@]}" --lose node --repeat 5
 }
 
+@test "five replicas do not tolerate the loss of two of three servers that run them" {
+    values '{etcd: {embedded: {enabled: true}}}'
+    nodes master,worker master,worker master,worker worker worker worker worker worker worker
+    ends 3 "$t/values.yaml" -f "$t/nodes.yaml" --replicas 5 --survive drain
+}
+
 @test "a Node with an empty kind is read, and one with a wrong kind is refused" {
     patroni
     nodes master worker worker worker

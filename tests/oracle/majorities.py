@@ -210,14 +210,16 @@ def kamaji(**keys):
 
 def with_servers():
     """A vCluster and Patroni need a majority of the host's servers. etcd and nginx do not.
-    In a drain, a vCluster may lose them. Its own five members then decide."""
+    In a drain, a vCluster may lose them, unless they run its pods: then its leader exits as
+    the third of five members."""
     patroni = {"env": [{"name": "PATRONI_SCOPE", "value": "db"}]}
     sizes = (1, 0), (2, 0), (3, 0), (5, 0), (3, 1), (3, 2), (4, 1), (5, 1), (5, 2), (7, 1)
     for (count, down), zones, is_tainted in itertools.product(sizes, ZONES, (False, True)):
         servers = Group(count, majority(count), zones=zones, down=down)
+        its_servers = servers._replace(at_once=0 if is_tainted else 1)
         host = [*node_objects(count, zones, True, is_tainted, down), *node_objects(6, 3)]
         for document, groups in (
-                (vcluster(EMBEDDED, 5), [Group(5, 3), servers._replace(at_once=0)]),
+                (vcluster(EMBEDDED, 5), [Group(5, 3), its_servers]),
                 (application("db", "patroni", 3, patroni), [Group(3, 1), servers]),
                 (application("kv", ETCD, 5), [Group(5, 3)]),
                 (application("web", "nginx", 3), [Group(3, 1)])):
