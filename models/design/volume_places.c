@@ -272,19 +272,17 @@ static void add_rule(struct ha_design *d, struct ha_yaml *rules,
     const bool is_node = place->n_nodes > 0;
     const char *key =
         is_node ? "kubernetes.io/hostname" : "topology.kubernetes.io/zone";
-    struct ha_yaml *rule = ha_tree_add_map(&d->arena, rules);
-    struct ha_yaml *values = ha_tree_set_list(&d->arena, rule, "values");
+    const uint32_t n = is_node ? place->n_nodes : place->n_zones;
+    const char **value = sim_arena_calloc(&d->arena, n + 1, sizeof(*value));
 
-    ha_tree_set_text(&d->arena, rule, "key", key);
-    ha_tree_set_text(&d->arena, rule, "operator", "In");
-    for (uint32_t i = 0; i < (is_node ? place->n_nodes : place->n_zones); i++) {
+    for (uint32_t i = 0; i < n; i++) {
         const char *name = is_node ? place->node[i] : place->zone[i];
         const struct ha_yaml *labels =
             ha_yaml_at(find_node(&d->host, is_node, name)->object, "metadata.labels");
-        const char *value = ha_yaml_text(ha_yaml_get(labels, key), name);
 
-        ha_yaml_append(&d->arena, values, ha_yaml_new_scalar(&d->arena, value, false));
+        value[i] = ha_yaml_text(ha_yaml_get(labels, key), name);
     }
+    ha_tree_add_in(&d->arena, rules, key, value, n);
 }
 
 /* The terms of a node affinity are alternatives, so each gets the rule. */

@@ -55,14 +55,11 @@ int32_t ha_render_volume_zone(const struct ha_host *host, const struct ha_worklo
 static void allow(struct sim_arena *arena, struct ha_yaml *terms, bool is_node,
                   const char *value)
 {
-    struct ha_yaml *rule = ha_tree_add_map(
-        arena, ha_tree_set_list(arena, ha_tree_add_map(arena, terms),
-                                is_node ? "matchFields" : "matchExpressions"));
+    struct ha_yaml *rules =
+        ha_tree_set_list(arena, ha_tree_add_map(arena, terms),
+                         is_node ? "matchFields" : "matchExpressions");
 
-    ha_tree_set_text(arena, rule, "key", is_node ? "metadata.name" : ZONE_LABEL);
-    ha_tree_set_text(arena, rule, "operator", "In");
-    ha_yaml_append(arena, ha_tree_set_list(arena, rule, "values"),
-                   ha_yaml_new_scalar(arena, value, false));
+    ha_tree_add_in(arena, rules, is_node ? "metadata.name" : ZONE_LABEL, &value, 1);
 }
 
 static void set_affinity(struct ha_renderer *r, const struct ha_workload *w,

@@ -181,13 +181,9 @@ static void tie_daemon(struct sim_arena *arena, struct ha_yaml *spec,
                         "requiredDuringSchedulingIgnoredDuringExecution");
     struct ha_yaml *term =
         ha_tree_add_map(arena, ha_tree_set_list(arena, required, "nodeSelectorTerms"));
-    struct ha_yaml *field =
-        ha_tree_add_map(arena, ha_tree_set_list(arena, term, "matchFields"));
 
-    ha_tree_set_text(arena, field, "key", "metadata.name");
-    ha_tree_set_text(arena, field, "operator", "In");
-    ha_yaml_append(arena, ha_tree_set_list(arena, field, "values"),
-                   ha_yaml_new_scalar(arena, node, false));
+    ha_tree_add_in(arena, ha_tree_set_list(arena, term, "matchFields"), "metadata.name",
+                   &node, 1);
     ha_yaml_set(arena, spec, "affinity", affinity);
     ha_yaml_set(arena, spec, "tolerations", ha_daemonset_tolerations(arena, w));
 }

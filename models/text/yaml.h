@@ -148,6 +148,10 @@ struct ha_yaml *ha_tree_set_list(struct sim_arena *arena, struct ha_yaml *map,
 /* Appends {} to the list; returns the new map. */
 struct ha_yaml *ha_tree_add_map(struct sim_arena *arena, struct ha_yaml *list);
 
+/* Appends a selector's requirement to the list: {key, operator: In, values}. */
+void ha_tree_add_in(struct sim_arena *arena, struct ha_yaml *list, const char *key,
+                    const char *const *value, uint32_t n_values);
+
 /* map[key] = tree, shared and not copied. Does nothing if the tree is NULL,
  * null or empty. */
 void ha_tree_set_tree(struct sim_arena *arena, struct ha_yaml *map, const char *key,

@@ -308,6 +308,21 @@ struct ha_yaml *ha_tree_add_map(struct sim_arena *arena, struct ha_yaml *list)
     return child;
 }
 
+void ha_tree_add_in(struct sim_arena *arena, struct ha_yaml *list, const char *key,
+                    const char *const *value, uint32_t n_values)
+{
+    struct ha_yaml *rule = ha_tree_add_map(arena, list);
+
+    ha_tree_set_text(arena, rule, "key", key);
+    ha_tree_set_text(arena, rule, "operator", "In");
+
+    struct ha_yaml *values = ha_tree_set_list(arena, rule, "values");
+
+    for (uint32_t i = 0; i < n_values; i++) {
+        ha_yaml_append(arena, values, ha_yaml_new_scalar(arena, value[i], false));
+    }
+}
+
 /* Subtrees are shared, not copied, because trees are constant once built. The union
  * removes the const that struct ha_entry does not have. */
 void ha_tree_set_tree(struct sim_arena *arena, struct ha_yaml *map, const char *key,

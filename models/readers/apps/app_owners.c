@@ -86,14 +86,10 @@ static void pin(struct sim_arena *arena, struct ha_yaml *spec, const struct grou
     ha_tree_set_tree(arena, apart, "labelSelector", selector);
     for (uint32_t i = 0; i < g->pods->n; i++) {
         const char *node = ha_yaml_text_at(g->pods->item[i], "spec.nodeName");
-        struct ha_yaml *field = ha_tree_add_map(
-            arena,
-            ha_tree_set_list(arena, ha_tree_add_map(arena, terms), "matchFields"));
+        struct ha_yaml *fields =
+            ha_tree_set_list(arena, ha_tree_add_map(arena, terms), "matchFields");
 
-        ha_tree_set_text(arena, field, "key", "metadata.name");
-        ha_tree_set_text(arena, field, "operator", "In");
-        ha_yaml_append(arena, ha_tree_set_list(arena, field, "values"),
-                       ha_yaml_new_scalar(arena, node, false));
+        ha_tree_add_in(arena, fields, "metadata.name", &node, 1);
     }
     ha_tree_set_text(
         arena, ha_tree_add_map(arena, ha_tree_set_list(arena, spec, "tolerations")),

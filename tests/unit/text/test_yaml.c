@@ -223,6 +223,22 @@ Test(doc, numbers_and_booleans_are_strict)
     cr_assert(ha_yaml_bool(ha_yaml_get(root, "e"), &truth) && truth);
 }
 
+Test(doc, a_requirement_keeps_its_values_as_text)
+{
+    static const char *const zones[] = {"a", "1"};
+    struct ha_yaml *rules = ha_yaml_new_list(&arena);
+
+    ha_tree_add_in(&arena, rules, "zone", zones, 2);
+    cr_assert(rules->n == 1);
+
+    const struct ha_yaml *values = ha_yaml_get(rules->item[0], "values");
+
+    cr_assert(strcmp(ha_yaml_text_at(rules->item[0], "key"), "zone") == 0);
+    cr_assert(strcmp(ha_yaml_text_at(rules->item[0], "operator"), "In") == 0);
+    cr_assert(values->n == 2 && strcmp(values->item[1]->text, "1") == 0);
+    cr_assert(!values->item[1]->is_plain);
+}
+
 Test(doc, trees_grow_in_code)
 {
     struct ha_yaml *list = ha_yaml_new_list(&arena);
