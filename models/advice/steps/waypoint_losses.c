@@ -144,12 +144,14 @@ bool ha_waypoint_suffices(struct ha_waypoints *all, struct ha_waypoint *w,
     return needed.loss == HA_SURVIVES_NONE || judge(all, w, needed).suffices;
 }
 
+/* A drill that passes plays every placement, and one that fails ends early. `w` usually
+ * has more fixes, so it is drilled in a drain only if `than` has failed there. */
 bool ha_waypoint_tolerates_more(struct ha_waypoints *all, struct ha_waypoint *w,
                                 struct ha_waypoint *than)
 {
     const enum ha_survives loss = ha_waypoint_assures(all, w);
 
     return loss > HA_SURVIVES_NONE && (loss > ha_waypoint_assures(all, than) ||
-                                       (ha_waypoint_survives_drain(all, w) &&
-                                        !ha_waypoint_survives_drain(all, than)));
+                                       (!ha_waypoint_survives_drain(all, than) &&
+                                        ha_waypoint_survives_drain(all, w)));
 }
