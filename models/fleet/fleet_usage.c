@@ -426,9 +426,9 @@ static bool is_of_control_plane(const struct ha_fleet *f, const struct ha_host *
 {
     return ha_fleet_needs_control_plane(f, pod) ||
            (!is_pending(pod) &&
-            ha_node_is_control_plane(host->node[pod->node].object) &&
             !ha_sched_is_in_class(f->kind[0].tenant.sched, pod->node,
-                                  HA_SCHED_UNTAINTED));
+                                  HA_SCHED_UNTAINTED) &&
+            ha_node_is_control_plane(host->node[pod->node].object));
 }
 
 /* Adds a part of a pod that stands for a usage. */

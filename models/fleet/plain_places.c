@@ -384,11 +384,11 @@ bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
     if (pod->source != NULL) {
         return pod->source->needs_control_plane;
     }
+    if (pod->pod == HA_SCHED_NONE) {
+        return is_aside(f, pod) && ha_node_is_control_plane(node->object);
+    }
     if (!ha_node_is_control_plane(node->object)) {
         return false;
-    }
-    if (pod->pod == HA_SCHED_NONE) {
-        return is_aside(f, pod);
     }
     const struct ha_tenant *t = ha_fleet_tenant_of(f, pod);
 
