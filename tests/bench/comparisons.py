@@ -23,6 +23,7 @@ import first_comparisons  # noqa: E402
 
 DEMO = ["compare", "configs/designs/guide.yaml", "--replicas", "3,5,7", "--slo", "99.95"]
 TEXTBOOK = ["compare", "configs/designs/guide-corrected.yaml", "--replicas", "3,5,7"]
+DEMO_TURNS = 5  # Four rows rest on the demo's time, and one run of it can be off by a third.
 NOISE = 1.3  # as in rows.sh
 NEW_WORK = float(pathlib.Path(__file__).with_name("new_work.txt").read_text().split()[-1])
 LIMIT = round(NOISE * NEW_WORK, 2)
@@ -55,7 +56,8 @@ def main():
     release = subprocess.check_output("tests/bench/release.sh", text=True).strip()
     numbers = [int(word) for word in sys.argv[1:]] or range(first_comparisons.COUNT)
     print(f"{'First comparisons':60} {'CPU s':>8} {'release':>8} {'MB':>6}")
-    demo, old_demo = compare(release, "the demo", DEMO)
+    turns = [compare(release, "the demo", DEMO) for _ in range(DEMO_TURNS)]
+    demo, old_demo = (statistics.median_low(costs) for costs in zip(*turns))
     with tempfile.TemporaryDirectory() as folder:
         cases = [first_comparisons.generate(n, pathlib.Path(folder)) for n in numbers]
         own, old = zip(*(compare(release, *case) for case in cases))

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 . tests/bench/rows.sh
 
 heading "A year of growth"
-row "a host file of 999 nodes" fleet configs/reviews/fleet-host.yaml --growth 3%/month \
+SEEDS=${SEEDS:-3} row "a host file of 999 nodes" fleet configs/reviews/fleet-host.yaml --growth 3%/month \
     --set 'host.nodePools[0].count=333' --set host.usage=50%
 for nodes in 100 1000; do
     awk -v nodes=$nodes -v pods=$((20 * nodes)) -v owners=1 -v form=json -f tests/bench/dump.awk >"$work/dump.json"
