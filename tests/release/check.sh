@@ -7,7 +7,12 @@
 # check refuses a dirty tree, and a part is red if the tree or the commit differs afterwards.
 set -uo pipefail
 parts=$(<"${1:?usage: check.sh PARTS}") || exit 2
+parts=$(grep -Ev '^[[:space:]]*(#|$)' <<<"$parts") || {
+    echo "release-check: $1 lists no part" >&2
+    exit 2
+}
 commit=$(git rev-parse HEAD) || exit 2
+cd "$(git rev-parse --show-toplevel)" || exit 2
 logs=build/release-check
 
 changes() {
@@ -34,7 +39,7 @@ mkdir -p $logs
 
 rows=() failed=0
 while read -r name command; do
-    [[ $name = [a-z]* ]] || continue
+    command=${command:-echo this part has no command; false}
     echo "== $name: $command"
     start=$SECONDS result=green
     if ! bash -o pipefail -c "$command" </dev/null >"$logs/$name.log" 2>&1 ||

@@ -38,6 +38,22 @@ results() {
     [ "$(results)" = "piped RED absent RED last green all RED" ]
 }
 
+@test "no line of the table is passed over, and an empty table is refused" {
+    repository 0.12.0
+    run "$check" <(printf '%s\n' 'TSAN false' '' 'bare' '3uses true')
+    [ "$(results)" = "TSAN RED bare RED 3uses green all RED" ]
+    run "$check" <(echo '# only a comment')
+    [ "$status" = 2 ]
+    [[ $output = *"lists no part"* ]]
+}
+
+@test "the release check works from a subfolder" {
+    repository 0.12.0
+    cd models
+    run "$check" <(echo 'top test -f .gitignore')
+    [ "$(results)" = "top green all green" ]
+}
+
 @test "the release check refuses a dirty tree, and a part that changes a file is red" {
     repository 0.12.0
     run "$check" <(echo 'writer echo >>.gitignore')
