@@ -6,25 +6,22 @@
  */
 #include "models/analysis/alike_starts.h"
 
-#include "models/workloads/service_gates.h"
+#include "models/analysis/loss_count.h"
 #include "models/workloads/workload_world.h"
+#include "sim/memory.h"
 #include "sim/script.h"
 
 #define STARTS 96 /* they show 19 in 20 placements that occur 3 times in 100 */
 
-static bool needs_zone(const struct ha_world_plan *plan, const struct ha_kube *k,
-                       uint32_t service, uint32_t lost)
+struct tally {
+    uint32_t service, n_fatal;
+};
+
+static void note_zone(void *context, const struct ha_counted_loss *loss)
 {
-    struct ha_census census = {0};
+    struct tally *tally = context;
 
-    for (uint32_t pod = 0; pod < k->plan->n_pods; pod++) {
-        const bool runs = ha_kube_process_runs(k, pod);
-        const uint32_t zone =
-            runs ? k->infra.plan->node_zone[k->pod[pod].node] : HA_CENSUS_NO_ZONE;
-
-        ha_census_add(&census, k->plan->pod_workload[pod], zone, runs && zone != lost);
-    }
-    return !ha_gates_count(plan->gates, plan->design, service, &census).is_up;
+    tally->n_fatal += loss->down >> tally->service & 1;
 }
 
 static uint32_t count_needed_zones(const struct sim_model *model, uint32_t service,
@@ -32,18 +29,18 @@ static uint32_t count_needed_zones(const struct sim_model *model, uint32_t servi
 {
     const struct ha_world_plan *plan = model->plan;
     struct sim_script *script = sim_script_new(model, seed);
-    uint32_t n = 0;
+    struct tally tally = {.service = service};
 
     sim_script_set_delays(script, SIM_SCRIPT_DRAWN);
     sim_script_play(script, 0);
 
     const struct ha_kube k = ha_kube_view_const(&plan->kube, sim_script_run(script));
+    const struct ha_pod_map map = ha_pod_map_of(&k, HA_NO_PLACE);
 
-    for (uint32_t zone = 0; zone < plan->design->host.n_zones; zone++) {
-        n += needs_zone(plan, &k, service, zone);
-    }
+    ha_count_losses(&map, HA_LOSE_ZONES, note_zone, &tally);
+    sim_free(map.site);
     sim_script_free(script);
-    return n;
+    return tally.n_fatal;
 }
 
 bool ha_starts_are_alike(const struct sim_model *model, uint32_t service)

@@ -7,6 +7,7 @@
  * rollout or a replaced machine can do the same, or undo it. So a trial goes through
  * these steps, and can meet its losses after each one. The seed says whose node is
  * struck, so that the placements go through all workloads and all their pods in turn.
+ * If the host drains several nodes at once (drain.concurrency), so does the history.
  *
  * "A node" is each of the worst nodes (worst_losses.c) and the node of each leader, one
  * at a time. For "a node during a drain", one node of each worst pair is drained, and
@@ -15,10 +16,10 @@
  * that one is tried too. The two nodes also swap roles if they have unequal numbers of
  * the pods, or if the host's API fails with them.
  *
- * If the host drains several nodes at once (drain.concurrency), so does a trial, with
- * the worst ones. A PodDisruptionBudget decides how many pods stop together. These
- * drains need not keep pace with each other, so the crash is also tried each time that
- * another node's share of the workload has stopped.
+ * The count (loss_count.c) names the further nodes of a parallel drain. Their pods go
+ * together with the first one, as far as their PodDisruptionBudget allows, whenever
+ * their surge machines would arrive. If the count finds an outage that these crashes do
+ * not show, the node also crashes at the very moment of the evictions.
  *
  * A PodDisruptionBudget that never allows an eviction is no protection, because nodes
  * must be patched all the same. People delete its pods, and so does a trial.
@@ -32,14 +33,16 @@
 
 #include <math.h>
 
+#include "models/design/fingerprint.h"
+#include "models/design/node_duties.h"
 #include "models/drills/outside_losses.h"
 #include "models/drills/region_drill.h"
+#include "models/kube/kube.h"
 #include "sim/check.h"
 
 #define NO_NODE         HA_NO_PLACE
 #define MOST_TRIED      (HA_N_CONTESTS + HA_MOST_PROGRAMS)
 #define EVICTION_WAIT_S 1800 /* a surge machine joins first; a budget may refuse */
-#define MOST_DRAINED    100  /* the limit of drain.concurrency */
 #define MAINTENANCE_S   7200 /* from one step of a history to the next event */
 
 static const enum ha_fm history[HA_HISTORY_STEPS] = {
@@ -102,33 +105,35 @@ static void strike(struct ha_trial *t, uint32_t order, uint32_t entity)
 
 /* ---- drains ---- */
 
-/* The nodes that are drained at the same time. */
-struct batch {
-    uint32_t n, node[MOST_DRAINED];
-};
+static bool is_listed(const uint32_t *list, uint32_t n, uint32_t node)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (list[i] == node) {
+            return true;
+        }
+    }
+    return false;
+}
 
-static uint32_t count_left(const struct ha_trial *t, const struct batch *b,
-                           uint32_t workload)
+static uint32_t count_left(const struct ha_trial *t, const struct ha_batch *b)
 {
     const struct ha_kube k = view_of(t);
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < b->n; i++) {
-        n += ha_count_pods_on(&k, b->node[i], workload);
+        n += ha_count_pods_on(&k, b->node[i], HA_ALL_WORKLOADS);
     }
     return n;
 }
 
-/* Plays drains on, in whole seconds, until their nodes run at most n_left pods of the
- * workload. */
-static void await_evictions(struct ha_trial *t, const struct batch *b,
-                            uint32_t workload, uint32_t n_left)
+/* Plays drains on, in whole seconds, until their nodes run at most n_left pods. */
+static void await_evictions(struct ha_trial *t, const struct ha_batch *b,
+                            uint32_t n_left)
 {
     const struct ha_kube k = view_of(t);
     const double began_s = now_s(t);
 
-    for (uint32_t s = 1; s <= EVICTION_WAIT_S && count_left(t, b, workload) > n_left;
-         s++) {
+    for (uint32_t s = 1; s <= EVICTION_WAIT_S && count_left(t, b) > n_left; s++) {
         for (uint32_t pod = 0; pod < k.plan->n_pods; pod++) {
             if ((k.pod[pod].flags & (HA_POD_REFUSED | HA_POD_TERMINATING)) ==
                     HA_POD_REFUSED &&
@@ -137,6 +142,38 @@ static void await_evictions(struct ha_trial *t, const struct batch *b,
             }
         }
         sim_script_play(t->script, began_s + s);
+    }
+}
+
+/* Plays on until one of the nodes is cordoned. At that moment it evicts the pods of all
+ * of them, as far as their budgets allow. */
+static void evict_together(struct ha_trial *t, const struct ha_batch *b)
+{
+    const struct ha_kube k = view_of(t);
+    const double began_s = now_s(t);
+    bool has_begun = false;
+
+    for (uint32_t s = 0; s < EVICTION_WAIT_S && !has_begun; s++) {
+        sim_script_play(t->script, began_s + s);
+        for (uint32_t i = 0; i < b->n; i++) {
+            has_begun |= k.node[b->node[i]].upkeep != HA_UPKEEP_WAITING;
+        }
+    }
+    for (uint32_t i = 0; i < b->n; i++) {
+        for (uint32_t pod = 0; pod < k.plan->n_pods; pod++) {
+            if (ha_pod_occupies(&k, pod, b->node[i]) && ha_pod_is_active(&k, pod) &&
+                (ha_pdb_evict(&k, pod) == HA_EVICT_ACCEPTED ||
+                 ha_kube_workload_of(&k, pod)->is_locked)) {
+                strike(t, HA_DRILL_DELETE_POD, pod);
+            }
+        }
+    }
+}
+
+static void drain(struct ha_trial *t, const struct ha_batch *b)
+{
+    for (uint32_t i = 0; i < b->n; i++) {
+        strike(t, HA_FM_NODE_DRAIN, b->node[i]);
     }
 }
 
@@ -159,6 +196,49 @@ static uint32_t node_in_turn(const struct ha_trial *t)
     return NO_NODE;
 }
 
+/* Returns the next node of a history's batch, or NO_NODE. Providers choose it at random.
+ * But a batch does most harm if it closes a whole zone, so every second one stays in
+ * its zone while it can. The host's servers are drained one at a time. */
+static uint32_t draw_node(const struct ha_trial *t, const struct ha_batch *b)
+{
+    const struct ha_kube k = view_of(t);
+    const uint8_t *zone = k.infra.plan->node_zone;
+    const bool stays = ha_fingerprint_bytes(&t->seed, sizeof(t->seed)) >> 63 != 0;
+    unsigned servers = 0;
+    uint32_t drawn = NO_NODE;
+    uint64_t highest = 0;
+
+    for (uint32_t i = 0; i < b->n; i++) {
+        servers |= ha_infra_duties(&k.infra, b->node[i]) & HA_DUTY_SERVER;
+    }
+    for (uint32_t node = 0; node < k.plan->n_nodes; node++) {
+        const uint64_t key[2] = {t->seed, node};
+        const uint64_t lot = (uint64_t)(stays && zone[node] == zone[b->node[0]]) << 63 |
+                             ha_fingerprint_bytes(key, sizeof(key)) >> 1;
+
+        if (lot > highest && k.node[node].phase == HA_NODE_IS_READY &&
+            (ha_infra_duties(&k.infra, node) & servers) == 0 &&
+            !is_listed(b->node, b->n, node)) {
+            highest = lot;
+            drawn = node;
+        }
+    }
+    return drawn;
+}
+
+static void drain_batch(struct ha_trial *t, uint32_t first)
+{
+    struct ha_batch b = {.n = 0};
+
+    for (uint32_t node = first;
+         node != NO_NODE && b.n < t->drill->plan->kube.drain_batch;
+         node = draw_node(t, &b)) {
+        b.node[b.n++] = node;
+    }
+    drain(t, &b);
+    await_evictions(t, &b, 0);
+}
+
 /* Returns true if the step has finished, with all services up. What planned work leaves
  * broken is the design's fault, and counts. But after a failure, people would finish
  * the repair, so only a healthy cluster counts. */
@@ -166,10 +246,10 @@ static bool play_step(struct ha_trial *t, enum ha_fm order, uint32_t node)
 {
     const struct ha_kube k = view_of(t);
 
-    strike(t, order, order == HA_FM_ROLLOUT ? 0 : node);
     if (order == HA_FM_NODE_DRAIN) {
-        await_evictions(t, &(struct batch){.n = 1, .node = {node}}, HA_ALL_WORKLOADS,
-                        0);
+        drain_batch(t, node);
+    } else {
+        strike(t, order, order == HA_FM_ROLLOUT ? 0 : node);
     }
     while ((k.infra.machine[node].faults & HA_FM_BIT(HARDWARE_LOSS)) != 0 &&
            t->from_s < HA_DRILL_WATCH_S) {
@@ -328,16 +408,6 @@ static void try_node(const struct ha_trial *start, uint32_t node,
     }
 }
 
-static bool is_listed(const uint32_t *list, uint32_t n, uint32_t node)
-{
-    for (uint32_t i = 0; i < n; i++) {
-        if (list[i] == node) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Appends a node to a list of n, unless it is there. Returns the new length. */
 static uint32_t add_once(uint32_t *list, uint32_t n, uint32_t node)
 {
@@ -372,94 +442,70 @@ struct ha_loss_outcome ha_trial_lose_any_node(const struct ha_trial *start)
     return worst;
 }
 
-/* Returns the node with most pods of the workload, but none of the n in `skipped`. */
-static uint32_t find_fullest(const struct ha_kube *k, uint32_t workload,
-                             const uint32_t *skipped, uint32_t n)
+/* Crashes the node. If the workload's pods have gathered on another one, that one is
+ * tried too. */
+static void crash_other(const struct ha_trial *t, uint32_t workload, uint32_t node,
+                        struct ha_loss_outcome *worst)
 {
-    uint32_t fullest = NO_NODE;
-    uint32_t most = 0;
+    const struct ha_kube k = view_of(t);
+    uint32_t most = ha_count_pods_on(&k, node, workload);
+    uint32_t fullest = node;
 
-    for (uint32_t node = 0; node < k->plan->n_nodes; node++) {
-        const uint32_t n_pods = ha_count_pods_on(k, node, workload);
+    for (uint32_t other = 0; other < k.plan->n_nodes; other++) {
+        const uint32_t n_pods = ha_count_pods_on(&k, other, workload);
 
-        if (n_pods > most && !is_listed(skipped, n, node)) {
+        if (n_pods > most && other != t->outcome.drained) {
             most = n_pods;
-            fullest = node;
+            fullest = other;
         }
     }
-    return fullest;
-}
-
-/* Drains this node and the worst others of a workload, as many as the host does at
- * once. It leaves out the node that is going to crash, whose pods are lost anyway. */
-static struct batch drain_worst(struct ha_trial *t, uint32_t workload, uint32_t node,
-                                uint32_t crashing)
-{
-    const struct ha_kube k = view_of(t);
-    uint32_t skipped[MOST_DRAINED + 1] = {crashing};
-    struct batch b = {.n = 0};
-
-    SIM_CHECK(k.plan->drain_batch <= MOST_DRAINED);
-    t->outcome.drained = node;
-    while (node != NO_NODE && b.n < k.plan->drain_batch) {
-        b.node[b.n++] = node;
-        skipped[b.n] = node;
-        strike(t, HA_FM_NODE_DRAIN, node);
-        node = find_fullest(&k, workload, skipped, b.n + 1);
-    }
-    return b;
-}
-
-/* The crash may hit a node of the batch whose pods still wait for their PDB, but not
- * the one whose drain has come furthest. */
-static void crash_other(const struct ha_trial *t, const struct batch *b,
-                        uint32_t workload, uint32_t node, struct ha_loss_outcome *worst)
-{
-    const struct ha_kube k = view_of(t);
-    uint32_t emptiest = b->node[0];
-
-    for (uint32_t i = 1; i < b->n; i++) {
-        if (ha_count_pods_on(&k, b->node[i], workload) <
-            ha_count_pods_on(&k, emptiest, workload)) {
-            emptiest = b->node[i];
-        }
-    }
-    const uint32_t fullest = find_fullest(&k, workload, &emptiest, 1);
-
-    node = node != emptiest ? node : fullest;
     try_node(t, node, worst);
-    if (ha_count_pods_on(&k, fullest, workload) >
-        ha_count_pods_on(&k, node, workload)) {
+    if (fullest != node) {
         try_node(t, fullest, worst);
     }
 }
 
-static void lose_pair(const struct ha_trial *start, uint32_t w, uint32_t drained,
-                      uint32_t node, struct ha_loss_outcome *worst)
+static bool shows_all(const struct ha_loss_outcome *o, uint32_t down)
 {
-    struct ha_trial t;
-
-    branch(&t, start);
-
-    const struct batch b = drain_worst(&t, w, drained, node);
-    const uint32_t n_own = count_left(&t, &b, w);
-
-    SIM_CHECK(b.n > 0);
-    t.outcome.has_moved_pods = b.n > 1;
-    await_evictions(&t, &b, HA_ALL_WORKLOADS, count_left(&t, &b, HA_ALL_WORKLOADS) - 1);
-    crash_other(&t, &b, w, node, worst);
-    for (uint32_t n_nodes = b.n; b.n > 1 && n_nodes-- > 0;) {
-        if (count_left(&t, &b, w) > n_own * n_nodes / b.n) {
-            await_evictions(&t, &b, w, n_own * n_nodes / b.n);
-            crash_other(&t, &b, w, node, worst);
+    for (uint32_t i = 0; i < HA_MOST_SERVICES; i++) {
+        if ((down >> i & 1) != 0 && o->down_s[i] == 0) {
+            return false;
         }
     }
-    if (count_left(&t, &b, HA_ALL_WORKLOADS) > 0) {
-        await_evictions(&t, &b, HA_ALL_WORKLOADS, 0);
+    return true;
+}
+
+static void lose_pair(const struct ha_trial *start, uint32_t w,
+                      const struct ha_counted_loss *pair, struct ha_loss_outcome *worst)
+{
+    struct ha_batch b = {.n = 1, .node = {pair->drained}};
+    struct ha_trial early;
+    struct ha_trial t;
+
+    for (uint32_t i = 0; i < pair->further.n; i++) {
+        b.node[b.n++] = pair->further.node[i];
+    }
+    branch(&early, start);
+    early.outcome.drained = pair->drained;
+    early.outcome.has_moved_pods = b.n > 1;
+    drain(&early, &b);
+
+    const uint32_t n_pods = count_left(&early, &b);
+
+    evict_together(&early, &b);
+    branch(&t, &early);
+    await_evictions(&t, &b, n_pods - 1);
+    crash_other(&t, w, pair->node, worst);
+    if (count_left(&t, &b) > 0) {
+        await_evictions(&t, &b, 0);
         t.outcome.has_moved_pods = true;
-        crash_other(&t, &b, w, node, worst);
+        crash_other(&t, w, pair->node, worst);
+    }
+    if (!shows_all(worst, pair->down)) {
+        try_node(&early, pair->node, worst);
     }
     sim_script_free(t.script);
+    sim_script_free(early.script);
 }
 
 void ha_trial_lose_in_drain(const struct ha_trial *start, struct ha_loss_outcome *worst)
@@ -469,20 +515,22 @@ void ha_trial_lose_in_drain(const struct ha_trial *start, struct ha_loss_outcome
         ha_worst_losses_of(&k, HA_LOSE_NODE_IN_DRAIN);
 
     for (uint32_t i = 0; i < HA_N_CONTESTS; i++) {
-        const struct ha_counted_loss *pair = &counted.loss[i];
+        struct ha_counted_loss pair = counted.loss[i];
         const uint32_t w =
             i < HA_FIRST_SERVICE_CONTEST ? i % HA_MOST_WORKLOADS : HA_ALL_WORKLOADS;
 
         if (counted.harm[i] == 0) {
             continue;
         }
-        const uint32_t n_drained = ha_count_pods_on(&k, pair->drained, w);
-        const uint32_t n_crashed = ha_count_pods_on(&k, pair->node, w);
+        const uint32_t n_drained = ha_count_pods_on(&k, pair.drained, w);
+        const uint32_t n_crashed = ha_count_pods_on(&k, pair.node, w);
 
-        lose_pair(start, w, pair->drained, pair->node, worst);
-        if (pair->node != NO_NODE &&
-            (pair->stops_host_api || (n_crashed > 0 && n_crashed != n_drained))) {
-            lose_pair(start, w, pair->node, pair->drained, worst);
+        lose_pair(start, w, &pair, worst);
+        if (pair.node != NO_NODE &&
+            (pair.stops_host_api || (n_crashed > 0 && n_crashed != n_drained))) {
+            pair.drained = counted.loss[i].node;
+            pair.node = counted.loss[i].drained;
+            lose_pair(start, w, &pair, worst);
         }
     }
 }

@@ -331,36 +331,21 @@ static void note_pods(const struct study *s, const struct ha_trial *start,
     }
 }
 
-static bool is_node(const char *a, const char *b)
-{
-    return a != NULL && b != NULL && strcmp(a, b) == 0;
-}
-
 /* Finds the first workload whose pods in the lost zone or nodes the service needs. */
-static void find_fault(const struct study *s, const struct ha_placement *p,
-                       struct ha_shown_loss *loss)
+static void find_fault(const struct study *s, const struct ha_trial *start,
+                       const struct ha_loss_outcome *o, struct ha_shown_loss *shown)
 {
-    const struct ha_design *design = s->drill.plan->design;
+    const struct ha_kube k =
+        ha_kube_view_const(&s->drill.plan->kube, sim_script_run(start->script));
+    const struct ha_pod_map map = ha_pod_map_of(&k, NO_NODE);
+    const struct ha_counted_loss loss = {shown->zone, o->lost, o->drained, .down = 0};
 
-    for (uint32_t w = 0; w < design->n_workloads && loss->at_fault == NULL; w++) {
-        struct ha_census census = {0};
-
-        for (const struct ha_placed_pod *pod = p->pod; pod < p->pod + p->n_pods;
-             pod++) {
-            const bool is_lost = pod->zone == loss->zone ||
-                                 is_node(pod->node, loss->lost_node) ||
-                                 is_node(pod->node, loss->drained_node);
-
-            ha_census_add(&census, pod->workload,
-                          pod->node != NULL ? pod->zone : HA_CENSUS_NO_ZONE,
-                          pod->node != NULL && !(is_lost && pod->workload == w));
-        }
-        if (!ha_gates_count(s->drill.plan->gates, design, s->request->service, &census)
-                 .is_up) {
-            loss->at_fault = s->drill.given->design.workload[w];
-            loss->n_left = census.running[w];
+    for (uint32_t w = 0; w < map.design->n_workloads && shown->at_fault == NULL; w++) {
+        if (ha_loss_is_due_to(&map, &loss, s->request->service, w, &shown->n_left)) {
+            shown->at_fault = s->drill.given->design.workload[w];
         }
     }
+    sim_free(map.site);
 }
 
 static void note_losses(const struct study *s, const struct ha_trial *start,
@@ -380,7 +365,7 @@ static void note_losses(const struct study *s, const struct ha_trial *start,
             .downtime_s = o.downtime_s[s->request->service],
             .is_down = o.down_s[s->request->service] > 0};
         if (!o.has_moved_pods) { /* else they are not where they are shown */
-            find_fault(s, shown, &shown->loss[k]);
+            find_fault(s, start, &o, &shown->loss[k]);
         }
     }
 }

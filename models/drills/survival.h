@@ -22,6 +22,7 @@
 
 #include <signal.h>
 
+#include "models/analysis/loss_count.h"
 #include "models/drills/drill.h"
 #include "models/drills/stops.h"
 
@@ -30,15 +31,6 @@
  * repair takes ten times as long on a full cluster, where Pending pods keep
  * retrying. */
 #define HA_ODDS_WATCH_S 600.0
-
-/* Kinds of losses; a request takes a set of them. */
-enum ha_loss_kind {
-    HA_LOSE_NODE = 1, /* The node whose failure hurts most crashes. */
-    /* One node of the worst pair is drained, and the other one crashes meanwhile. */
-    HA_LOSE_NODE_IN_DRAIN = 2,
-    HA_LOSE_ZONES = 4, /* each zone fails, one at a time */
-    HA_LOSE_ALL = 7
-};
 
 struct ha_survival_request {
     unsigned losses;  /* The losses to simulate, as bits of enum ha_loss_kind. */

@@ -17,8 +17,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/analysis/loss_count.h"
 #include "models/design/live_pods.h"
-#include "models/drills/loss_count.h"
 #include "models/text/shown_values.h"
 #include "sim/memory.h"
 
@@ -37,7 +37,7 @@ struct seats {
     struct sim_arena *arena;
     const struct ha_lint *lint;
     const struct ha_design *design;
-    const struct ha_gates *gates;
+    struct ha_pod_map map;
     uint32_t *zone_of; /* each node */
     uint32_t n, room;
     struct seat *seat;
@@ -194,25 +194,6 @@ static bool add_seats(struct seats *s, const struct ha_workload *w,
 
 /* ---- losses ---- */
 
-/* Would the service be down if only this workload had unready and lost pods? */
-static bool is_at_fault(const struct seats *s, const struct ha_counted_loss *loss,
-                        uint32_t workload)
-{
-    struct ha_census census = {0};
-    uint32_t n_lost = 0;
-
-    for (const struct seat *seat = s->seat; seat < s->seat + s->n; seat++) {
-        const bool is_hit = seat->node == loss->node || seat->node == loss->drained ||
-                            (seat->zone == loss->zone && seat->zone != NOWHERE);
-
-        ha_census_add(
-            &census, seat->workload, seat->zone,
-            seat->workload != workload ||
-                (seat->runs && !(is_hit && n_lost++ < loss->n_lost[workload])));
-    }
-    return !ha_gates_count(s->gates, s->design, s->lint->judged, &census).is_up;
-}
-
 static const char *words_of(const struct seats *s, const struct ha_workload *w,
                             const char *where, const uint32_t count[3])
 {
@@ -253,11 +234,14 @@ static void explain(const struct seats *s, const struct ha_counted_loss *loss,
             count[0] += seat->workload == w;
             count[1] += seat->workload == w && seat->runs;
         }
-        const bool is_crowded = count[2] > (loss->drained != NOWHERE ? 2 : 1) &&
-                                (loss->zone == NOWHERE ||
-                                 (s->design->host.n_zones > 1 && out->nodes.n == 0));
+        const bool is_crowded =
+            count[2] > (loss->drained != NOWHERE ? 2 + loss->further.n : 1) &&
+            (loss->zone == NOWHERE ||
+             (s->design->host.n_zones > 1 && out->nodes.n == 0));
+        uint32_t n_left = 0;
 
-        if ((out->why == NULL || is_crowded) && is_at_fault(s, loss, w)) {
+        if ((out->why == NULL || is_crowded) &&
+            ha_loss_is_due_to(&s->map, loss, s->lint->judged, w, &n_left)) {
             out->why = words_of(s, s->design->workload[w], where, count);
             out->workload = w;
             out->is_crowded = is_crowded;
@@ -297,9 +281,15 @@ static void note_pair(void *context, const struct ha_counted_loss *loss)
     const struct ha_intern *nodes = &s->design->pods->nodes;
 
     if ((loss->down >> s->lint->judged & 1) != 0 && loss->node != NOWHERE) {
+        const char *drained = nodes->entry[loss->drained].bytes;
+
+        for (uint32_t i = 0; i < loss->further.n; i++) {
+            drained = sim_arena_printf(
+                s->lint->arena, "%s, %s", drained,
+                (const char *)nodes->entry[loss->further.node[i]].bytes);
+        }
         explain(s, loss,
-                sim_arena_printf(s->arena, "lost with the nodes %s and %s",
-                                 (const char *)nodes->entry[loss->drained].bytes,
+                sim_arena_printf(s->arena, "lost with the nodes %s and %s", drained,
                                  (const char *)nodes->entry[loss->node].bytes),
                 s->out);
     }
@@ -309,29 +299,29 @@ static void count_losses(struct seats *s, struct ha_today *out,
                          struct ha_today *in_drain)
 {
     const struct ha_counted_loss none = {NOWHERE, NOWHERE, NOWHERE, .down = 0};
-    struct ha_pod_map map = {.design = s->design, .gates = s->gates};
+    struct ha_pod_map *map = &s->map;
 
     for (const struct seat *seat = s->seat; seat < s->seat + s->n; seat++) {
         const bool is_needed =
             ha_lint_is_needed(s->lint, s->design->workload[seat->workload]);
 
-        ha_pod_map_add(&map, seat->workload, is_needed ? seat->node : NOWHERE,
+        ha_pod_map_add(map, seat->workload, is_needed ? seat->node : NOWHERE,
                        seat->zone, seat->runs);
     }
-    out->is_down = (ha_pod_map_down(&map) >> s->lint->judged & 1) != 0;
+    out->is_down = (ha_pod_map_down(map) >> s->lint->judged & 1) != 0;
     if (out->is_down) {
         explain(s, &none, NULL, out);
         *in_drain = *out;
     } else {
         s->out = in_drain;
-        ha_count_losses(&map, HA_LOSE_NODE_IN_DRAIN, note_pair, s);
+        ha_count_losses(map, HA_LOSE_NODE_IN_DRAIN, note_pair, s);
         s->out = out;
         out->nodes.word = sim_arena_calloc(s->arena, s->n, sizeof(char *));
         out->zones.word = sim_arena_calloc(s->arena, HA_MOST_ZONES, sizeof(char *));
-        ha_count_losses(&map, HA_LOSE_NODE, note_loss, s);
-        ha_count_losses(&map, HA_LOSE_ZONES, note_loss, s);
+        ha_count_losses(map, HA_LOSE_NODE, note_loss, s);
+        ha_count_losses(map, HA_LOSE_ZONES, note_loss, s);
     }
-    sim_free(map.site);
+    sim_free(map->site);
 }
 
 /* Without Nodes, the zone of a pod is not known. */
@@ -357,7 +347,8 @@ struct ha_today ha_today_of(struct sim_arena *arena, const struct ha_lint *lint,
 {
     const struct ha_design *design = lint->design;
     struct ha_today out = {.is_known = false};
-    struct seats s = {.arena = arena, .lint = lint, .design = design};
+    struct seats s = {
+        .arena = arena, .lint = lint, .design = design, .map.design = design};
     struct sim_err ignored;
     bool has_all = true;
     bool has_any = false;
@@ -375,7 +366,8 @@ struct ha_today ha_today_of(struct sim_arena *arena, const struct ha_lint *lint,
             has_any = has_any || has;
         }
     }
-    if (!has_any || ha_gates_compile(lint->arena, design, &s.gates, &ignored) != 0) {
+    if (!has_any ||
+        ha_gates_compile(lint->arena, design, &s.map.gates, &ignored) != 0) {
         return out;
     }
     count_losses(&s, &out, in_drain);

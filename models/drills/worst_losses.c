@@ -14,7 +14,6 @@
  */
 #include "models/drills/worst_losses.h"
 
-#include "models/workloads/behaviour.h"
 #include "sim/memory.h"
 
 uint32_t ha_count_pods_on(const struct ha_kube *k, uint32_t node, uint32_t workload)
@@ -28,33 +27,9 @@ uint32_t ha_count_pods_on(const struct ha_kube *k, uint32_t node, uint32_t workl
     return n;
 }
 
-/* A pod works from the time that its process answers until it is deleted, and a member
- * of a quorum only while it votes. */
-static struct ha_pod_map map_pods(const struct ha_kube *k, uint32_t lost_node)
-{
-    const struct ha_world v = ha_world_view(k);
-    struct ha_pod_map map = {v.plan->design, v.plan->gates, .plan = v.plan};
-
-    for (uint32_t pod = 0; pod < k->plan->n_pods; pod++) {
-        const uint32_t w = k->plan->pod_workload[pod];
-        const uint32_t at = k->pod[pod].node;
-        const bool is_placed = k->pod[pod].stage >= HA_POD_BOUND;
-        const bool works = ha_process_answers(&v, pod) && at != lost_node &&
-                           (k->pod[pod].flags & HA_POD_TERMINATING) == 0 &&
-                           (v.plan->keeper[w] == NULL || v.pod[pod].is_member);
-
-        if (ha_pod_is_wanted(&v, pod)) {
-            ha_pod_map_add(&map, w, at,
-                           is_placed ? k->infra.plan->node_zone[at] : HA_NO_PLACE,
-                           works);
-        }
-    }
-    return map;
-}
-
 uint32_t ha_lacking_services(const struct ha_kube *k, uint32_t node)
 {
-    const struct ha_pod_map map = map_pods(k, node);
+    const struct ha_pod_map map = ha_pod_map_of(k, node);
     const uint32_t down = ha_pod_map_down(&map);
 
     sim_free(map.site);
@@ -113,7 +88,7 @@ struct ha_worst_losses ha_worst_losses_of(const struct ha_kube *k,
                                           enum ha_loss_kind kind)
 {
     struct ha_worst_losses worst = {.k = k};
-    struct ha_pod_map map = map_pods(k, HA_NO_PLACE);
+    struct ha_pod_map map = ha_pod_map_of(k, HA_NO_PLACE);
 
     for (uint32_t node = 0; node < k->plan->n_nodes; node++) {
         const unsigned duties = ha_infra_duties(&k->infra, node);

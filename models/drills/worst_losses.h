@@ -3,7 +3,7 @@
 #ifndef HA_WORST_LOSSES_H
 #define HA_WORST_LOSSES_H
 
-#include "models/drills/loss_count.h"
+#include "models/analysis/loss_count.h"
 
 #define HA_ALL_WORKLOADS UINT32_MAX
 

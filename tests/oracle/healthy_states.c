@@ -11,6 +11,7 @@
  */
 #include <criterion/criterion.h>
 #include <gsl/gsl_rng.h>
+#include <gsl/gsl_sort_uint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -58,7 +59,14 @@ static const struct shape {
               {EMBEDDED, 3}, {EMBEDDED, 5}, {DEPLOYED, 2}, {DEPLOYED, 3}};
 
 static const char *const layouts[] = {"222", "333", "111", "33", "42", "411", "321"};
+static const char *const small_layouts[] = {"22", "222", "33", "333", "42", "211"};
 static const char *const catalogs[] = {"aws", "gcp", "on-prem"};
+
+/* How the host drains, and how many pods the PDB lets go. */
+static struct drains {
+    uint32_t at_once, allowance;
+    const char *keys; /* of the host */
+} drains;
 
 static struct sim_arena arena;
 
@@ -87,14 +95,14 @@ static const char *manifests(struct shape shape, const char *rule)
         "---\napiVersion: v1\nkind: Service\nmetadata: {name: own}\n"
         "spec: {selector: {app: own}, ports: [{port: 2379}]}\n"
         "---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: own}\n"
-        "spec: {selector: {matchLabels: {app: own}}, maxUnavailable: 1}\n",
+        "spec: {selector: {matchLabels: {app: own}}, maxUnavailable: %u}\n",
         is_web ? "Deployment" : "StatefulSet", shape.replicas,
         is_web ? ""
                : "  serviceName: own\n  podManagementPolicy: Parallel\n"
                  "  volumeClaimTemplates:\n  - metadata: {name: data}\n"
                  "    spec: {resources: {requests: {storage: 8Gi}}}\n",
-        rule_for(rule, "own"),
-        is_web ? "example/web:1" : "quay.io/coreos/etcd:v3.5.16");
+        rule_for(rule, "own"), is_web ? "example/web:1" : "quay.io/coreos/etcd:v3.5.16",
+        drains.allowance);
 }
 
 static const char *values(struct shape shape, const char *rule)
@@ -106,18 +114,18 @@ static const char *values(struct shape shape, const char *rule)
 
     return TEXT(
         "controlPlane:\n  backingStore: {etcd: {%s}}\n"
-        "  advanced: {podDisruptionBudget: {enabled: true, maxUnavailable: 1}}\n"
+        "  advanced: {podDisruptionBudget: {enabled: true, maxUnavailable: %u}}\n"
         "  statefulSet: {highAvailability: {replicas: %u}, scheduling: {%s}}\n",
-        shape.kind == EMBEDDED ? "embedded: {enabled: true}" : deployed, shape.replicas,
-        rule_for(rule, "vcluster"));
+        shape.kind == EMBEDDED ? "embedded: {enabled: true}" : deployed,
+        drains.allowance, shape.replicas, rule_for(rule, "vcluster"));
 }
 
 static const char *host(const char *layout, const char *catalog)
 {
     const char *text =
         TEXT("apiVersion: nines/v1\nkind: Host\ncatalog: %s\nzones: [a, b%s]\n"
-             "nodePools:\n",
-             catalog, layout[2] != '\0' ? ", c" : "");
+             "%snodePools:\n",
+             catalog, layout[2] != '\0' ? ", c" : "", drains.keys);
 
     for (int z = 0; layout[z] != '\0'; z++) {
         text = TEXT("%s- {name: p%d, zones: [%c], count: %c}\n", text, z, 'a' + z,
@@ -130,15 +138,16 @@ static const char *host(const char *layout, const char *catalog)
 
 enum failure { A_NODE, A_ZONE, A_DRAIN, N_FAILURES };
 
-/* Returns the most pods of a workload that a failure takes. In a drain, the budget lets
- * one pod go. Only three members of etcd have none, and they cannot spare two
- * anyway. */
+/* Returns the most pods of a workload that a failure takes. A crash takes the fullest
+ * node, and the drains take from the next ones what the budget lets go. Only three
+ * members of etcd have no budget, and they cannot spare two anyway. */
 static uint32_t most_lost(const struct ha_kube *k, const struct ha_kube_workload *load,
                           enum failure failure)
 {
     uint32_t place[MOST_PODS];
+    uint32_t n_there[MOST_PODS] = {0};
     uint32_t n = 0;
-    uint32_t most = 0;
+    uint32_t n_evicted = 0;
 
     for (uint32_t p = load->first_pod; p < load->first_pod + load->n_pods; p++) {
         if (k->pod[p].stage == HA_POD_RUNNING && n < MOST_PODS) {
@@ -147,14 +156,19 @@ static uint32_t most_lost(const struct ha_kube *k, const struct ha_kube_workload
         }
     }
     for (uint32_t i = 0; i < n; i++) {
-        uint32_t n_there = 0;
+        uint32_t first = 0;
 
-        for (uint32_t j = 0; j < n; j++) {
-            n_there += place[j] == place[i];
+        while (place[first] != place[i]) {
+            first++;
         }
-        most = n_there > most ? n_there : most;
+        n_there[first]++;
     }
-    return most + (failure == A_DRAIN);
+    gsl_sort_uint(n_there, 1, MOST_PODS);
+    for (uint32_t i = 1; failure == A_DRAIN && i <= drains.at_once; i++) {
+        n_evicted += n_there[MOST_PODS - 1 - i];
+    }
+    return n_there[MOST_PODS - 1] +
+           (n_evicted < drains.allowance ? n_evicted : drains.allowance);
 }
 
 /* Every StatefulSet of these designs is a quorum, and the API does not need CoreDNS. */
@@ -227,12 +241,23 @@ static void check(const struct ha_target *target, const char *title, uint32_t *n
     }
 }
 
-Test(healthy_states, tolerate_what_the_verdict_says, .fini = design_test_clean)
+static struct drains draw_parallel_drains(gsl_rng *rng)
+{
+    static const uint32_t allowances[] = {1, 1, 2, MOST_PODS};
+    const uint32_t at_once = 2 + (uint32_t)gsl_rng_uniform_int(rng, 2);
+    const bool surges = gsl_rng_uniform_int(rng, 2) == 0;
+
+    return (struct drains){at_once, ANY(allowances),
+                           TEXT("drain: {concurrency: %u, surge: %s}\n", at_once,
+                                surges ? "true" : "false")};
+}
+
+static void check_designs(const char *usual_seeds, bool is_parallel)
 {
     static struct ha_target target; /* large */
     const char *seeds = getenv("LAW_SEEDS");
     char *rest = NULL;
-    const unsigned long first = strtoul(seeds != NULL ? seeds : "1 150", &rest, 10);
+    const unsigned long first = strtoul(seeds != NULL ? seeds : usual_seeds, &rest, 10);
     const unsigned long n = strtoul(rest, NULL, 10);
     uint32_t n_passes[N_FAILURES] = {0};
 
@@ -246,8 +271,11 @@ Test(healthy_states, tolerate_what_the_verdict_says, .fini = design_test_clean)
 
         const struct shape shape = ANY(shapes);
         const char *rule = ANY(rules);
-        const char *layout = ANY(layouts);
+        const char *layout = is_parallel ? ANY(small_layouts) : ANY(layouts);
         const char *catalog = ANY(catalogs);
+
+        drains = is_parallel ? draw_parallel_drains(rng) : (struct drains){1, 1, ""};
+
         const char *file = design_test_file(
             "design.yaml",
             TEXT("%s---\n%s", (shape.kind <= ETCD ? manifests : values)(shape, rule),
@@ -257,8 +285,9 @@ Test(healthy_states, tolerate_what_the_verdict_says, .fini = design_test_clean)
         if (ha_target_load(&(struct ha_design_request){.n_files = 1, .file = &file},
                            &target, &err) == 0) {
             check(&target,
-                  TEXT("seed %lu, kind %d, %u replicas, nodes %s, %s, %s", seed,
-                       (int)shape.kind, shape.replicas, layout, catalog, rule),
+                  TEXT("seed %lu, kind %d, %u replicas, nodes %s, %s, PDB %u, %s%s",
+                       seed, (int)shape.kind, shape.replicas, layout, catalog,
+                       drains.allowance, drains.keys, rule),
                   n_passes);
             ha_target_release(&target);
         } else { /* Only these rules can leave a pod without a node. */
@@ -271,6 +300,17 @@ Test(healthy_states, tolerate_what_the_verdict_says, .fini = design_test_clean)
     cr_log_info("passes: %u node, %u zone, %u drain", n_passes[A_NODE],
                 n_passes[A_ZONE], n_passes[A_DRAIN]);
     for (enum failure f = 0; f < N_FAILURES; f++) {
-        cr_expect_gt(n_passes[f], n / 20, "too few designs pass to test anything");
+        cr_expect_gt(n_passes[f], n / (is_parallel ? 40 : 20),
+                     "too few designs pass to test anything");
     }
+}
+
+Test(healthy_states, tolerate_what_the_verdict_says, .fini = design_test_clean)
+{
+    check_designs("1 150", false);
+}
+
+Test(healthy_states, also_where_the_host_drains_in_parallel, .fini = design_test_clean)
+{
+    check_designs("1 100", true);
 }

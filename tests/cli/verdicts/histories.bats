@@ -101,6 +101,34 @@ gathers() {
     verdict 0 zone five.yaml -f six.yaml
 }
 
+@test "parallel drains that close a zone gather the pods in the other one" {
+    ruled "affinity: {}"
+    echo '{kind: Host, catalog: on-prem, zones: [a, b], nodePools: [{count: 2}]}' >rooms.yaml
+    verdict 0 zone ruled.yaml -f rooms.yaml --replicas 3
+    verdict 3 zone ruled.yaml -f rooms.yaml --replicas 3 --set host.drain.concurrency=2
+}
+
+# N drains and a crash take N + 1 pods, however the surge machines keep pace.
+@test "only a PDB limits the pods that parallel drains take" {
+    ruled "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, $own}]}}"
+    sed -i '/policy.v1/,$d' ruled.yaml
+    echo '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web},
+      spec: {maxUnavailable: 2, selector: {matchLabels: {app: web}}}}' >pdb.yaml
+    for drains in 3 5; do
+        echo "{kind: Host, catalog: azure, nodePools: [{count: 4}], drain: {concurrency: $drains}}" >aks.yaml
+        answers 0 '.losses[1].services[0] | .down == 100' \
+            trace ruled.yaml -f aks.yaml --replicas $((drains + 1)) --lose node
+    done
+    verdict 0 drain ruled.yaml -f aks.yaml -f pdb.yaml --replicas 4
+    verdict 3 drain ruled.yaml -f aks.yaml -f pdb.yaml --replicas 3
+}
+
+@test "a slow shutdown does not hide that a drain and a crash take both pods" {
+    ruled "terminationGracePeriodSeconds: 120"
+    sed -i 's/^\( *\)image: .*/&\n\1lifecycle: {preStop: {sleep: {seconds: 90}}}/' ruled.yaml
+    verdict 3 drain ruled.yaml
+}
+
 @test "running Pods meet every pair of nodes, and an unready one is lost already" {
     verdict 0 node etcd.yaml -f pods.yaml
     verdict 3 drain etcd.yaml -f pods.yaml

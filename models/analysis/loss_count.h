@@ -13,10 +13,25 @@
 #ifndef HA_LOSS_COUNT_H
 #define HA_LOSS_COUNT_H
 
-#include "models/drills/survival.h"
 #include "models/workloads/service_gates.h"
+#include "models/workloads/workload_world.h"
 
-#define HA_NO_PLACE UINT32_MAX /* in place of a node or a zone */
+#define HA_NO_PLACE     UINT32_MAX /* in place of a node or a zone */
+#define HA_MOST_DRAINED 100        /* the limit of drain.concurrency */
+
+/* Kinds of losses; a request takes a set of them. */
+enum ha_loss_kind {
+    HA_LOSE_NODE = 1, /* The node whose failure hurts most crashes. */
+    /* One node of the worst pair is drained, and the other one crashes meanwhile. */
+    HA_LOSE_NODE_IN_DRAIN = 2,
+    HA_LOSE_ZONES = 4, /* each zone fails, one at a time */
+    HA_LOSE_ALL = 7
+};
+
+/* Nodes that are drained at the same time. */
+struct ha_batch {
+    uint32_t n, node[HA_MOST_DRAINED];
+};
 
 /* A node that has working pods or a duty. */
 struct ha_site {
@@ -42,6 +57,10 @@ struct ha_counted_loss {
     bool stops_host_api;    /* True if too few of the host's servers remain. */
     uint16_t n_lost[HA_MOST_WORKLOADS]; /* the working pods that the loss takes */
     uint32_t evicted; /* the workloads with a pod on the drained node, as bits */
+    /* If the host drains several nodes at once, these are drained beside `drained`.
+     * They are the fullest nodes of the workloads in `chosen_for`, as bits. */
+    struct ha_batch further;
+    uint32_t chosen_for;
 };
 
 /* Returns the site of a node, which is added if the map lacks it. */
@@ -51,6 +70,10 @@ struct ha_site *ha_pod_map_site(struct ha_pod_map *map, uint32_t node, uint32_t 
 void ha_pod_map_add(struct ha_pod_map *map, uint32_t workload, uint32_t node,
                     uint32_t zone, bool works);
 
+/* Returns the map of a simulated cluster. The pods on `lost_node`, which may be
+ * HA_NO_PLACE, do not work. */
+struct ha_pod_map ha_pod_map_of(const struct ha_kube *k, uint32_t lost_node);
+
 /* Returns the services, as bits, that have too few pods before any loss. */
 uint32_t ha_pod_map_down(const struct ha_pod_map *map);
 
@@ -58,5 +81,10 @@ uint32_t ha_pod_map_down(const struct ha_pod_map *map);
 void ha_count_losses(const struct ha_pod_map *map, enum ha_loss_kind kind,
                      void (*note)(void *context, const struct ha_counted_loss *loss),
                      void *context);
+
+/* Would the service be down if only this workload had unready and lost pods? If so,
+ * *n_left gets the number of its pods that still work. */
+bool ha_loss_is_due_to(const struct ha_pod_map *map, const struct ha_counted_loss *loss,
+                       uint32_t service, uint32_t workload, uint32_t *n_left);
 
 #endif

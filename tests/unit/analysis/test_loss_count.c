@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Counts the losses of placements of five members. */
-#include "models/drills/loss_count.h"
+#include "models/analysis/loss_count.h"
 
 #include <criterion/criterion.h>
 
@@ -20,6 +20,9 @@ static void note(void *context, const struct ha_counted_loss *loss)
     tally->n_fatal += loss->down != 0;
 }
 
+static uint32_t n_drains = 1;
+static bool has_budget = true;
+
 /* Each digit is the node of a member, and a dash is an unready member. */
 static struct tally count(const char *nodes, enum ha_loss_kind kind)
 {
@@ -30,6 +33,8 @@ static struct tally count(const char *nodes, enum ha_loss_kind kind)
     struct sim_err err;
 
     cr_assert_eq(ha_target_load(&request, &target, &err), 0);
+    target.design.host.drain_batch = n_drains;
+    target.design.n_budgets = has_budget;
 
     const struct ha_world_plan *plan = target.model->plan;
     struct ha_pod_map map = {.design = &target.design, .gates = plan->gates};
@@ -60,4 +65,14 @@ Test(loss_count, every_pair_counts_and_equal_nodes_count_once)
     cr_expect_eq(apart.n_fatal, 0);
     cr_expect_eq(count("00112", HA_LOSE_NODE_IN_DRAIN).n_fatal, 3);
     cr_expect_eq(count("0123-", HA_LOSE_NODE_IN_DRAIN).n_fatal, 1);
+}
+
+/* The budget lets one member go. Without it, two drains and a crash take three. */
+Test(loss_count, parallel_drains_take_the_fullest_nodes)
+{
+    n_drains = 2;
+    cr_expect_eq(count("01234", HA_LOSE_NODE_IN_DRAIN).n_fatal, 0);
+    has_budget = false;
+    cr_expect_gt(count("01234", HA_LOSE_NODE_IN_DRAIN).n_fatal, 0);
+    cr_expect_eq(count("01234", HA_LOSE_NODE).n_fatal, 0);
 }
