@@ -35,13 +35,13 @@ static void put_mark(struct plot_chart *chart, struct scale scale,
 {
     const unsigned color = r->is_recommended ? CHART_GOOD : CHART_QUIET;
     const struct sim_estimate e = r->row->losses.per_year;
-    const double x = x_of(scale, r->row->quorum_years);
+    const double x = x_of(scale, r->quorum_years);
     const double from = x_of(scale, 1 / e.high);
-    const double to = r->row->has_quorum_bound ? x : x_of(scale, 1 / e.low);
+    const double to = r->has_quorum_bound ? x : x_of(scale, 1 / e.low);
 
     plot_box_put(chart, (struct plot_box){from, y - 2, fdim(to, from), 4}, color,
                  "interval", r->name);
-    if (r->row->has_quorum_bound) {
+    if (r->has_quorum_bound) {
         plot_box_put(chart, (struct plot_box){x - 2, y - DOT_PX / 2.0, 4, DOT_PX},
                      color, "bound", r->name);
         for (int at = (int)x + 6; at < scale.right + OPEN_PX; at += 8) {
@@ -80,7 +80,7 @@ static void put_row(struct plot_chart *chart, const struct plot_designs *designs
 
     plot_cell_put(chart, edge, y, &name);
     name.font.align = PLOT_RIGHT;
-    plot_label(chart, chart->width - edge, y, name.font, ha_quorum_cell(r->row).s);
+    plot_label(chart, chart->width - edge, y, name.font, ha_quorum_cell(r).s);
     for (int power = 3; pow(10, power) > scale.least_years / 2; power--) {
         const double x = x_of(scale, pow(10, power));
         const double line_px = is_phone ? below_px : height_px;
@@ -94,7 +94,7 @@ static void put_row(struct plot_chart *chart, const struct plot_designs *designs
                 power == 3 ? "1,000" : plot_words("%g", pow(10, power)).s);
         }
     }
-    if (r->row->quorum_years > 0) {
+    if (r->quorum_years > 0) {
         put_mark(chart, scale, r, is_phone ? chart->top - below_px / 2 : y);
     }
 }

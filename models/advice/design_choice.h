@@ -68,6 +68,9 @@ struct ha_choice {
     /* True if a design was passed over because it tolerates fewer failures than the
      * current one. */
     bool keeps_floor;
+    /* Bit i is set if design i was passed over because its cluster has less headroom
+     * than today's. */
+    uint64_t cramped;
     /* Bit i is set if design i has lost because lint warns of one of its settings. */
     uint64_t warned;
     struct ha_sensitivity sensitivity;

@@ -116,12 +116,8 @@ struct ha_advice_row {
     bool is_lucky;
     /* The effects of a zone outage, and of a node failure during a drain. */
     struct ha_risk zone, drain;
-    /* The losses of the quorum, if sizes are compared, and the years between them as
-     * they are shown. With `has_quorum_bound`, it is only known that there are more
-     * years. */
+    /* The losses of the quorum. They are known only if sizes are compared. */
     struct sim_shortages losses;
-    double quorum_years; /* 0: the row shows no figure */
-    bool has_quorum_bound;
     struct ha_outcomes outcomes;
     /* The phases of a failover. Only the decision's rows `start` and `chosen` can have
      * them; elsewhere this is NULL. */

@@ -25,6 +25,7 @@ import xml.etree.ElementTree as ET
 
 from followed_advice import block_yaml, main, random_application, random_host, random_vcluster
 from honest_slides import CHARTS, SECONDS, TIME, block, times
+from own_figures import own_cell
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "cli"))
 import chart_texts  # noqa: E402
@@ -134,22 +135,18 @@ def check_figures(text, *trees):
             f"the JSON lacks {figure[0]}, of: {text}"
 
 
-def check_losses(text, row):
-    """A time between losses has one digit, and is the rounded estimate or a bound that the
-    interval supports. Returns the text without it."""
+def check_losses(text, row, rows):
+    """A time between losses has one digit. It follows from the row's estimate, or from that of a
+    size that may lose fewer members. Returns the text without it."""
     found = re.search(LOSSES, text)
-    rate = (row["quorum"] or {}).get("losses_per_year")
-    if not found or rate is None:
+    if not found or (row["quorum"] or {}).get("losses_per_year") is None:
         return text
-    digits = found[2].replace(",", "")
-    unit = 1 if found[3].startswith("y") else 1 / 365.25
-    years, digit = float(digits) * unit, digits.strip("0.")
-    assert len(digit) == 1 and years <= 1000, text
-    if found[1]:
-        assert years * rate["high"] <= 1.001, f"{text}, but {rate}"
-    else:
-        assert rate["high"] <= 10.001 * rate["low"], f"{text}, but {rate}"
-        assert abs(1 / rate["estimate"] - years) <= 0.501 * years / int(digit), f"{text}: {rate}"
+    years = float(found[2].replace(",", "")) / (1 if found[3].startswith("y") else 365.25)
+    lenders = [other["quorum"] for other in rows if other is row or (
+        other["quorum"] and other["quorum"]["may_lose"] < row["quorum"]["may_lose"])]
+    assert (round(years, 6), bool(found[1])) in [
+        own_cell(quorum["losses_per_year"]) for quorum in lenders if quorum["losses_per_year"]
+    ], f"{text}, but {row['quorum']}"
     return text.replace(found[0], "")
 
 
@@ -158,13 +155,13 @@ def check_quorum(page, rows):
     rules = [box for box in block("quorum", "boxes") if box["kind"] == "rule"]
     shown = [next(row for row in rows if row["title"] == rule["name"]) for rule in rules]
     figures = sorted((text for text in page.body if text.left > 700
-                      and re.fullmatch(f"{LOSSES}|unclear|-", text.text)),
+                      and re.fullmatch(f"{LOSSES}|-", text.text)),
                      key=lambda text: text.middle)
     assert len(figures) == len(shown) >= 2, page
     for text, row in zip(figures, shown):
-        assert check_losses(text.text, row) in ("", "unclear", "-"), text
+        assert check_losses(text.text, row, rows) in ("", "-"), text
     titled = next((row for row in shown if row["recommended"]), shown[0])
-    check_figures(check_losses(words(page.title), titled), titled)
+    check_figures(check_losses(words(page.title), titled, rows), titled)
     check_figures(words(page.subtitle), rows)
 
 
@@ -194,7 +191,7 @@ def check_summary(page, summary, screen):
         row = next(row for row in summary["rows"] if row["title"] == rule["name"])
         for text in page.body:
             if float(rule["y"]) < text.middle < end:
-                check_figures(check_losses(text.text, row), row)
+                check_figures(check_losses(text.text, row, summary["rows"]), row)
         if row["quorum"] is not None:
             check_members(row, boxes)
 

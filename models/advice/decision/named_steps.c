@@ -73,8 +73,6 @@ static const struct ha_advice_row *best_case(const struct ha_decision *d,
         ha_scaled(row->downtime_s, fmax(1 - step->saved_s.value / step->level_s, 0));
     row->outcomes = (struct ha_outcomes){0}; /* they depend on how it is set up */
     row->met_share = row->losses.per_year = sim_estimate_unknown();
-    row->has_quorum_bound = false;
-    row->quorum_years = 0;
     row->survival = (struct ha_survival){.n_losses = 0};
     row->judgement = (struct ha_judgement){
         .slo = HA_SLO_OPEN, .loss = HA_SLO_OPEN, .all = HA_SLO_OPEN};

@@ -129,7 +129,7 @@ static void fill_row(const struct ha_decision *d, const struct ha_summary *s,
             toned(row->is_lucky ? "not assured" : "at risk", HA_TONE_FAULT);
     }
     cell[HA_COLUMN_ZONE] = risk_cell(d, &row->zone);
-    cell[HA_COLUMN_QUORUM] = plain(TEXT("%s", ha_quorum_cell(row).s));
+    cell[HA_COLUMN_QUORUM] = plain(TEXT("%s", ha_quorum_cell(r).s));
     cell[HA_COLUMN_DRAIN] = risk_cell(d, &row->drain);
     cell[HA_COLUMN_REGION] = row->tolerates == HA_SURVIVES_REGION
                                  ? toned("fails over", HA_TONE_FINE)
@@ -155,7 +155,7 @@ static void fill_row(const struct ha_decision *d, const struct ha_summary *s,
 static void add(struct ha_summary *s, enum ha_column_kind k, enum ha_column_rank rank,
                 const char *heading)
 {
-    s->column[k] = (struct ha_table_column){plain(heading), rank};
+    s->column[k] = (struct ha_table_column){.heading = plain(heading), .rank = rank};
 }
 
 static void add_figures(const struct ha_decision *d, struct ha_summary *s)

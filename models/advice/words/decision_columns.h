@@ -57,6 +57,9 @@ struct ha_table_cell {
 struct ha_table_column {
     struct ha_table_cell heading;
     enum ha_column_rank rank;
+    /* The cells of some columns are estimates, whose length depends on the seed. This
+     * text stands for them while the columns are chosen. Other columns have NULL. */
+    const char *sample;
 };
 
 /* Says which columns a table shows, and in which form. */

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "models/advice/words/decision_words.h"
+#include "models/advice/words/quorum_words.h"
 #include "sim/check.h"
 
 #define ROUNDING    1e-9 /* of an interval: what a subtraction leaves of nothing */
@@ -375,7 +376,7 @@ static bool look_alike(const struct ha_decision *d, const struct ha_summary *sum
              is_same_text(x->downtime, y->downtime))) &&
            (!d->slo.is_asked || is_same_text(x->within, y->within)) &&
            is_same_text(x->row->zone.text, y->row->zone.text) &&
-           x->row->losses.per_year.value == y->row->losses.per_year.value &&
+           !ha_quorum_losses_differ(x->row, y->row) &&
            is_same_text(x->row->drain.text, y->row->drain.text) &&
            ((d->n_compared == 1 && !d->is_search) ||
             ha_outcomes_first_difference(&x->row->outcomes, &y->row->outcomes) ==
@@ -451,6 +452,7 @@ const struct ha_summary *ha_summarize(const struct ha_decision *d)
     fill_availability(d, s);
     merge_fixes(d, s);
     drop_replaced(d, s);
+    ha_summary_add_quorum_figures(s);
     s->why = ha_why_words(d, s);
     ha_summary_add_timeout_price(d, s);
     ha_summary_add_columns(d, s);

@@ -46,18 +46,33 @@ setup() {
         compare "$guide" --vary lease=15,60 --precision 30%
 }
 
-# Each of n members is down for a share q of the time. The quorum is lost when m - 1 are down, and
-# one of the other m crashes. So the rate is C(n, m - 1) q^(m - 1) (1 - q)^m m 4/yr.
-@test "with independent crashes, 3, 5 and 7 members agree with the closed form" {
+# Each of n members is down for a share q of the time. With a majority of m, the quorum is lost when
+# n - m are down, and one of the other m crashes. So the rate is C(n, m) q^(n - m) (1 - q)^m m 4/yr.
+@test "with independent crashes, 3 to 7 members agree with the closed form" {
     mark_statistics
-    answers 0 '(4 * 5 / 365.25 | . / (1 + .)) as $q
-        | [.advice.summary.rows[].quorum | select(.losses_per_year) | ((.members + 1) / 2) as $m
-           | ([3, 10, 35][$m - 2] * pow($q; $m - 1) * pow(1 - $q; $m) * $m * 4) as $exact
-           | select(.losses_per_year | .low < $exact and $exact < .high and .high < 4 * .low).members]
-        | unique == [3, 5, 7]' \
-        compare "$root/configs/designs/kubeadm-3-nodes-3-zones.yaml" -f "$hosts/only-node-crashes.yaml" \
+    nines compare "$root/configs/designs/kubeadm-3-nodes-3-zones.yaml" -f "$hosts/only-node-crashes.yaml" \
         --set catalog.node.host_fail.rate=4/y --set catalog.node.host_fail.recover=5d \
-        --replicas 3,5,7 --precision 30%
+        --replicas 3,4,5,6,7 --precision 30% --export json=answer.json
+    jq -e '(4 * 5 / 365.25 | . / (1 + .)) as $q
+        | [.advice.summary.rows[].quorum | select(.losses_per_year) | (.members / 2 + 1 | floor) as $m
+           | ([3, 4, 10, 15, 35][.members - 3] * pow($q; .members - $m) * pow(1 - $q; $m) * $m * 4) as $exact
+           | select(.losses_per_year | .low < $exact and $exact < .high and .high < 4 * .low
+                    and (.estimate / $exact - 1 | fabs) < 0.25).members]
+        | unique == [3, 4, 5, 6, 7]' answer.json
+}
+
+# The closed form gives 3.9 years for three members, and 2.0 for four. The intervals overlap.
+@test "four members look worse than three" {
+    mark_statistics
+    nines compare "$root/configs/designs/embedded-etcd.yaml" -f "$hosts/only-node-crashes.yaml" \
+        --set catalog.node.host_fail.rate=4/y --set catalog.node.host_fail.recover=24h \
+        --replicas 3,4 --precision 30%
+    grep -E '^. 3 replicas.*  [345] yr ' out
+    grep -E '^. 4 replicas.*  2 yr ' out
+}
+
+@test "law: a row's losses are equal whatever the other sizes are" {
+    "$root/tests/laws/own_figures.py" "$NINES" sizes 3 3
 }
 
 @test "a recommended row has a rough downtime, and never an unknown one" {
@@ -71,7 +86,7 @@ setup() {
     nines compare "$root/configs/reviews/vcluster.yaml" -f "$root/configs/reviews/gke.yaml" \
         --replicas 3,5,7 --precision 30%
     grep -E '^> 3 replicas [+] fixes .*  [1-9]0+ yr ' out
-    grep -E '^  7 replicas [+] fixes .*  (unclear|(over )?[1-9],?00+ yr) ' out
+    grep -E '^  7 replicas [+] fixes .*  (over )?[1-9],?00+ yr ' out
 }
 
 @test "the slide's title names the zones if the rows differ in them" {

@@ -1,0 +1,132 @@
+#!/usr/bin/env -S python3 -B
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that a comparison of sizes depends only on what matters, for random designs.
+
+    own_figures.py PROGRAM LAW FIRST_SEED LAST_SEED
+
+sizes    A row's estimate of lost quorums is equal whatever the other sizes are. Its cell follows
+         from that estimate, unless it repeats the cell of a size that may lose fewer members.
+         No such larger size reads worse by noise.
+columns  Five seeds of the simulation give the same columns. They include the quorum's, and with
+         several zones that on a zone outage.
+"""
+import json
+import math
+import pathlib
+import random
+import re
+import subprocess
+import sys
+
+from followed_advice import block_yaml, main, random_host, random_vcluster
+
+CELL = r"(over )?(\d[\d,.]*) (yr|d)"
+
+
+def write(name, documents):
+    pathlib.Path(name).write_text("---\n".join("".join(block_yaml(tree)) for tree in documents),
+                                  encoding="utf-8")
+
+
+def random_files(seed):
+    """Writes a design with a quorum. Returns the arguments that name it, and its zones."""
+    rng = random.Random(seed)
+    zones = ["a", "b", "c"][:rng.choice([1, 2, 3, 3, 3])]
+    if seed % 3 == 0:
+        write("design.yaml", [{"apiVersion": "nines/v1", "kind": "ControlPlane", "nodes": 3,
+                               "catalog": rng.choice(["aws", "gcp", "on-prem"]), "zones": zones}])
+        return ["design.yaml"], zones
+    host = {**random_host(rng)[0], "zones": zones, "usage": "0%"}
+    host["nodePools"][0]["count"] = math.ceil(9 / len(zones))
+    write("design.yaml", random_vcluster(rng))
+    write("host.yaml", [host])
+    return ["design.yaml", "-f", "host.yaml"], zones
+
+
+def compare(program, *words):
+    """Returns the lines of the first screen's table, and the rows of the JSON."""
+    done = subprocess.run([program, "compare", *words, "--precision", "30%", "-j", "1",
+                           "--export", "json=answer.json"],
+                          capture_output=True, text=True, check=False)
+    assert done.returncode in (0, 3, 4), done.stderr
+    table = next(part for part in done.stdout.split("\n\n") if "\n  DESIGN " in "\n" + part)
+    answer = json.loads(pathlib.Path("answer.json").read_text(encoding="utf-8"))
+    return table.split("\n"), answer["advice"]["summary"]["rows"]
+
+
+def read_table(lines):
+    """Returns the headings, and for each row its whole name and its other cells."""
+    n_head = next(i for i, line in enumerate(lines) if line.startswith("  DESIGN ")) + 1
+    starts = [found.start() for found in re.finditer(r"(?<=  )\S", lines[n_head - 1])]
+    cells = [[line[a:b].strip() for a, b in zip(starts, starts[1:] + [None])] for line in lines]
+    rows = []
+    for row in cells[n_head:]:
+        if row[1]:
+            rows.append(row)
+        else:
+            rows[-1][0] += " " + row[0]
+    return [" ".join(filter(None, words)) for words in zip(*cells[:n_head])], rows
+
+
+def own_cell(rate):
+    """Returns the years that an estimate should show, and whether they are a bound."""
+    if 0 < rate["estimate"] < 1 / 1000:
+        return 1000, True
+    is_bound = rate["high"] > 10 * rate["low"]
+    years = min(1 / rate["high" if is_bound else "estimate"], 1000)
+    per_year = 1 if years >= 1 else 365.25
+    unit = 10 ** math.floor(math.log10(years * per_year))
+    shown = unit * math.floor(years * per_year / unit + (0 if is_bound else 0.5)) / per_year
+    return round(shown if shown < 1 else round(shown), 6), is_bound
+
+
+def check_cells(lines, rows):
+    headings, table = read_table(lines)
+    shown = []
+    for cells in table:
+        text = cells[headings.index("QUORUM LOST ONCE IN")]
+        found = re.fullmatch(CELL, text)
+        assert found, f"a cell says {text}"
+        years = float(found[2].replace(",", "")) / (1 if found[3] == "yr" else 365.25)
+        name = cells[0].removesuffix(" (current)")
+        quorum = next(row["quorum"] for row in rows if row["title"] == name)
+        shown.append(((round(years, 6), bool(found[1])), quorum))
+    for cell, quorum in shown:
+        rate = quorum["losses_per_year"]
+        smaller = [other for other, of in shown if of["may_lose"] < quorum["may_lose"]
+                   and of["losses_per_year"]["low"] <= rate["high"]
+                   and rate["low"] <= of["losses_per_year"]["high"]]
+        assert cell == max([own_cell(rate), *smaller]), f"{cell} for {quorum}"
+
+
+def check_sizes(program, seed):
+    files, _ = random_files(seed)
+    answers = [compare(program, *files, "--replicas", sizes, "--seed", str(seed))
+               for sizes in ("3,5", "3,4,5,7")]
+    seen = {}
+    n_again = 0
+    for _, rows in answers:
+        for row in rows:
+            rate = row["quorum"]["losses_per_year"]
+            if rate is not None:
+                n_again += row["title"] in seen
+                assert seen.setdefault(row["title"], rate) == rate, \
+                    f"{row['title']} has {seen[row['title']]} and {rate}"
+    assert n_again >= 2, seen
+    for lines, rows in answers:
+        check_cells(lines, rows)
+
+
+def check_columns(program, seed):
+    files, zones = random_files(seed)
+    demands = [[], ["--slo", "99.95"], ["--slo", "99.9", "--survive", "node"], ["--slo", "99.99"]]
+    seen = {tuple(read_table(compare(program, *files, "--replicas", "3,5,7", *demands[seed % 4],
+                                     "--seed", str(own))[0])[0]) for own in range(1, 6)}
+    assert len(seen) == 1, f"the seeds give {sorted(seen)}"
+    headings = seen.pop()
+    assert "QUORUM LOST ONCE IN" in headings, f"the table has only {headings}"
+    assert "IF A ZONE FAILS" in headings or len(zones) == 1, f"the table has only {headings}"
+
+
+if __name__ == "__main__":
+    sys.exit(main({"sizes": check_sizes, "columns": check_columns}[sys.argv.pop(2)]))
