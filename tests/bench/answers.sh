@@ -6,7 +6,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck disable=SC1091 # it is checked by itself
 . tests/bench/rows.sh
-allow_new_work
 
 SEEDS=${SEEDS:-3}
 guide=configs/designs/guide.yaml

@@ -7,7 +7,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck disable=SC1091 # it is checked by itself
 . tests/bench/rows.sh
-allow_new_work
 
 # cluster NAME VARIABLE=VALUE...: writes a dump, and prints its path.
 cluster() {

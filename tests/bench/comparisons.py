@@ -5,7 +5,7 @@
     tests/bench/comparisons.py [NUMBER...]
 
 Without numbers, it runs all comparisons of first_comparisons.py. It fails if the demo or the
-median is slower than in the release by more than new_work.txt explains, if the worst takes too
+median is slower than in the release by more than noise explains, if the worst takes too
 many times as long as the demo, or if memory has grown. It marks each answer that differs from
 the release's. A correction can cause that too, so check such a row with a finer --precision.
 """
@@ -24,9 +24,7 @@ import first_comparisons  # noqa: E402
 DEMO = ["compare", "configs/designs/guide.yaml", "--replicas", "3,5,7", "--slo", "99.95"]
 TEXTBOOK = ["compare", "configs/designs/guide-corrected.yaml", "--replicas", "3,5,7"]
 DEMO_TURNS = 5  # Four rows rest on the demo's time, and one run of it can be off by a third.
-NOISE = 1.3  # as in rows.sh
-NEW_WORK = float(pathlib.Path(__file__).with_name("new_work.txt").read_text().split()[-1])
-LIMIT = round(NOISE * NEW_WORK, 2)
+LIMIT = 1.3  # the noise, as in rows.sh
 Cost = collections.namedtuple("Cost", "cpu_s mb answer")
 
 

@@ -15,7 +15,6 @@ for nodes in 100 1000; do
     awk -v nodes=$nodes -v pods=$((20 * nodes)) -v owners=1 -v form=json -f tests/bench/dump.awk >"$work/dump.json"
     row "a dump of $nodes nodes" fleet "$work/dump.json" --growth 8%/month
 done
-allow_new_work # Tenants are drilled, with the history of each placement.
 row "to 1,000 virtual clusters, for three instance types" \
     fleet configs/designs/guide-corrected.yaml --tenants 397 --growth 8%/month \
     --set host.usage=20% --set 'host.nodePools[0].count=70' \

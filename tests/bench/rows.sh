@@ -11,12 +11,6 @@ trap 'code=$?; rm -rf "$work"; exit $((code ? code : failed))' EXIT
 
 # Equal programs differ by up to this ratio on a virtual machine.
 noise=1.3
-limit=$noise
-
-# allow_new_work: the following rows do work that the release does not (see new_work.txt).
-allow_new_work() {
-    limit=$(awk -v noise=$noise '!/^#/ { print noise * $1 }' tests/bench/new_work.txt)
-}
 
 heading() { printf '%-52s %8s %6s %6s %6s\n' "$1" "CPU s" MB ratio limit; }
 
@@ -53,7 +47,7 @@ row() {
         measure own "${NINES:-build/nines}" "${@:2}" "${flags[@]}"
         measure released "$release" "${@:2}" "${flags[@]}"
     done
-    judge "$1" "$limit" own released
+    judge "$1" "$noise" own released
 }
 
 # beside TITLE LIMIT ARG...: against the last `row`, to show how a cost grows with the input.

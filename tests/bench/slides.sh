@@ -6,7 +6,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck disable=SC1091 # it is checked by itself
 . tests/bench/rows.sh
-allow_new_work
 
 heading "A design review"
 SEEDS=${SEEDS:-3} row "report with charts" report configs/designs/guide.yaml --replicas 3,5,7 \
