@@ -56,11 +56,11 @@ int plot_audit_pictures(const struct ha_audit *audit, struct sim_arena *arena,
                         struct plot_picture *ranking, struct plot_picture *map,
                         struct sim_err *err)
 {
-    const int rc = plot_subject_svg("ranking", lay_ranking, audit, arena, ranking, err);
+    const struct plot_page_chart both[] = {
+        {"ranking", lay_ranking, audit, ranking},
+        {"dependencies", plot_dependencies, audit, map}};
 
-    return rc != 0 ? rc
-                   : plot_subject_svg("dependencies", plot_dependencies, audit, arena,
-                                      map, err);
+    return plot_subjects_svg(both, 2, arena, err);
 }
 
 int plot_audit_draw(const struct ha_audit *audit, struct plot_deck *deck,

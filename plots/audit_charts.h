@@ -11,7 +11,7 @@ int plot_audit_pictures(const struct ha_audit *audit, struct sim_arena *arena,
                         struct plot_picture *ranking, struct plot_picture *map,
                         struct sim_err *err);
 
-/* Writes both as slides of the deck. Errors: as plot_chart_draw. */
+/* Writes both as slides of the deck. Errors: as plot_slide_draw. */
 int plot_audit_draw(const struct ha_audit *audit, struct plot_deck *deck,
                     struct sim_err *err);
 

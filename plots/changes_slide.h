@@ -31,7 +31,7 @@ void plot_changes_add(struct plot_changes *changes, struct plot_change item);
 
 /* Adds as many pages to the deck as the items need, and none if there is no item. The
  * deck's first such page is the chart `changes`, the next `changes_2`, and so on.
- * Errors: as plot_chart_draw. */
+ * Errors: as plot_slide_draw. */
 int plot_changes_draw(const struct plot_changes *changes, struct plot_deck *deck,
                       struct sim_err *err);
 

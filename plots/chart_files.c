@@ -5,28 +5,35 @@
  * the SVG to dark pages. The files stay in the directory, so that readers can change a
  * chart and draw it again. All paths in them are relative.
  *
- * Starting gnuplot and loading its fonts take a third of a slide's time, so one process
- * draws all slides. The deck then runs the scripts of its pages once more, into a
- * single PDF.
+ * PNG takes nine tenths of gnuplot's time, and starting it takes a third of a slide's.
+ * So the PNG and PDF files of the slides are dealt out to one process for each thread.
+ * Their SVG files are all drawn by one process: gnuplot carries a colour from one SVG
+ * to the next, so the bytes would otherwise depend on the number of threads. A further
+ * process runs the scripts of the deck's pages once more, into a single PDF.
  */
 #include "plots/chart_files.h"
 
 #include <errno.h>
 #include <math.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "models/text/activity.h"
 #include "models/text/assets.h"
 #include "models/text/file.h"
 #include "models/text/version.h"
 #include "plots/gnuplot.h"
 #include "plots/svg.h"
 #include "sim/check.h"
+#include "sim/threads.h"
 
 #define TAIL_BYTES      8192 /* hold the date and the table of objects of a PDF */
 #define WIDE_FONT_SCALE 0.84
+#define SLIDE_FORMS     "svg png pdf"
+#define DRAWING         "drawing the charts"
 
 int plot_charts_prepare(const char *dir, struct sim_err *err)
 {
@@ -38,6 +45,9 @@ int plot_charts_prepare(const char *dir, struct sim_err *err)
         return sim_err_set(err, SIM_ERR_USAGE,
                            "not a usable name for a directory of charts");
     }
+    /* Since version 1.18, cairo compresses a PDF's date, so that `finish` cannot find
+     * it. The variable turns compression off. No other thread runs yet. */
+    setenv("CAIRO_DEBUG_PDF", "1", 0);
     memcpy(path, dir, length + 1);
     for (size_t i = 1; i <= length; i++) {
         if (path[i] != '/' && path[i] != '\0') {
@@ -107,7 +117,7 @@ static double find_font_scale(void)
 
 static void put_layout(const struct plot_chart *chart)
 {
-    static double font_scale; /* No other thread runs while charts are drawn. */
+    static double font_scale; /* Only one thread lays out charts. */
 
     if (font_scale == 0) {
         font_scale = find_font_scale();
@@ -115,7 +125,7 @@ static void put_layout(const struct plot_chart *chart)
     fprintf(chart->gp, "font_scale = %g\ntic_size = %.0f\n", font_scale,
             fmax(chart->small_px, 13));
     fprintf(chart->gp, "name = '%s'\ndat = '%s.dat'\nforms = '%s'\n", chart->name,
-            chart->name, chart->shape == PLOT_SLIDE ? "svg png pdf" : "svg");
+            chart->name, chart->shape == PLOT_SLIDE ? SLIDE_FORMS : "svg");
     fprintf(chart->gp, "width = %d\nheight = %d\nnarrow = %d\nlabels = %u\n",
             chart->width, chart->height, chart->shape == PLOT_PHONE, chart->n_labels);
     fprintf(chart->gp, "left = %.1f\nright = %.1f\ntop = %.1f\nbottom = %.1f\n\n",
@@ -247,44 +257,106 @@ static int finish(const char *dir, const char *name, const char *end_of_name,
                                   "gnuplot did not finish %s (disk full?)", path);
 }
 
-/* Since version 1.18, cairo compresses a PDF's date, so that `finish` cannot find it.
- * The variable turns compression off. No other thread runs while charts are drawn. */
-static int run_scripts(const struct plot_script *script, uint32_t n, const char *dir,
-                       struct sim_err *err)
-{
-    struct ha_name file[PLOT_MOST_SLIDES];
-    const char *argv[3 * PLOT_MOST_SLIDES + 3] = {"gnuplot", "-d"};
+/* One run of gnuplot: the scripts of the charts first, first + step, and so on. */
+struct job {
+    uint32_t first, step; /* a step of 0 stands for the script of the deck */
+    const char *end;      /* of the scripts' names */
+    struct sim_err err;   /* its code is 0 after success */
+};
 
-    SIM_CHECK(n <= PLOT_MOST_SLIDES);
-    for (uint32_t i = 0, k = 2; i < n; i++) {
-        file[i] = plot_words("%s.gp", script[i].name);
+struct drawing {
+    const struct plot_deck *deck;
+    uint32_t n_jobs;
+    struct job job[PLOT_MOST_SLIDES + 2];
+    atomic_bool has_failed;
+};
+
+static void run_job(void *context, unsigned worker, uint64_t item, unsigned place)
+{
+    struct drawing *d = context;
+    struct job *job = &d->job[item];
+    struct ha_name file[PLOT_MOST_SLIDES];
+    const char *argv[3 * PLOT_MOST_SLIDES + 3] = {"gnuplot", "-d", "slides.gp"};
+
+    (void)worker;
+    (void)place;
+    for (uint32_t i = job->first, k = 2; job->step > 0 && i < d->deck->n_slides;
+         i += job->step) {
+        file[i] = plot_words("%s%s", d->deck->slide[i].name, job->end);
         argv[k++] = file[i].s;
         argv[k++] = "-e";
         argv[k++] = "reset session";
     }
-    setenv("CAIRO_DEBUG_PDF", "1", 0);
-    return plot_process_run(argv, dir, PLOT_PROCESS_LIMIT_S, err);
+    if (plot_process_run(argv, d->deck->dir, PLOT_PROCESS_LIMIT_S, &job->err) != 0) {
+        d->has_failed = true;
+    }
 }
 
-static int draw_pictures(const struct plot_script *script, uint32_t n,
-                         enum plot_shape shape, const char *dir, struct sim_err *err)
+static void count_job(void *context, uint64_t item, unsigned place)
 {
-    int rc = run_scripts(script, n, dir, err);
+    (void)place;
+    ha_activity((uint32_t)item + 2, ((struct drawing *)context)->n_jobs, DRAWING);
+}
 
-    for (const struct plot_script *s = script; s < script + n; s++) {
+static bool has_failed(void *context)
+{
+    return ((struct drawing *)context)->has_failed;
+}
+
+static void run_jobs(struct drawing *d)
+{
+    const struct sim_work work = {d, run_job, count_job, has_failed, d->n_jobs};
+
+    ha_activity(1, d->n_jobs, DRAWING);
+    sim_threads_run(&work, (unsigned)fmin(sim_threads_granted(), d->n_jobs), 0,
+                    d->n_jobs);
+}
+
+/* Returns the error of the first job from `first` to before `end` that has failed. */
+static int first_error(const struct drawing *d, uint32_t first, uint32_t end,
+                       struct sim_err *err)
+{
+    for (uint32_t i = first; i < end; i++) {
+        if (d->job[i].err.code != SIM_ERR_NONE) {
+            *err = d->job[i].err;
+            return -err->code;
+        }
+    }
+    return 0;
+}
+
+/* Checks and adapts the pictures, unless `rc` is an error. None stays half-written. */
+static int finish_pictures(const struct plot_deck *deck, enum plot_shape shape, int rc,
+                           struct sim_err *err)
+{
+    for (const struct plot_script *s = deck->slide; s < deck->slide + deck->n_slides;
+         s++) {
         char svg[PATH_MAX];
 
         if (shape == PLOT_SLIDE) {
-            rc = rc == 0 ? finish(dir, s->name, ".png", "IEND", err) : rc;
-            rc = rc == 0 ? finish(dir, s->name, ".pdf", "%%EOF", err) : rc;
+            rc = rc == 0 ? finish(deck->dir, s->name, ".png", "IEND", err) : rc;
+            rc = rc == 0 ? finish(deck->dir, s->name, ".pdf", "%%EOF", err) : rc;
         }
-        join(svg, dir, s->name, ".svg");
+        join(svg, deck->dir, s->name, ".svg");
         rc = rc == 0 ? plot_svg_adapt(svg, s->headline, err) : rc;
         if (rc != 0) {
-            remove_pictures(dir, s->name);
+            remove_pictures(deck->dir, s->name);
         }
     }
     return rc;
+}
+
+int plot_svgs_write(const struct plot_deck *deck, struct sim_err *err)
+{
+    struct drawing d = {.deck = deck};
+
+    for (; d.n_jobs < deck->n_slides; d.n_jobs++) {
+        d.job[d.n_jobs] = (struct job){d.n_jobs, deck->n_slides, .end = ".gp"};
+    }
+    if (d.n_jobs > 0) {
+        run_jobs(&d);
+    }
+    return finish_pictures(deck, PLOT_PAGE, first_error(&d, 0, d.n_jobs, err), err);
 }
 
 static struct plot_script script_of(const struct plot_chart *chart)
@@ -293,17 +365,6 @@ static struct plot_script script_of(const struct plot_chart *chart)
 
     memcpy(script.headline, chart->headline, sizeof(script.headline));
     return script;
-}
-
-int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
-                    const char *dir, struct sim_err *err)
-{
-    const int rc = write_sources(chart, fill, subject, dir, err);
-    const struct plot_script script = script_of(chart);
-
-    return rc == 0 && chart->headline[0] != '\0'
-               ? draw_pictures(&script, 1, chart->shape, dir, err)
-               : rc;
 }
 
 /* ---- the deck ---- */
@@ -335,6 +396,68 @@ struct ha_name plot_deck_pages(const struct plot_deck *deck, const char *separat
     return list;
 }
 
+/* A slide's script draws all its forms. While the deck is drawn, each slide also has
+ * these two temporary scripts, which draw only some. The space after "svg" keeps the background, which style.gp leaves out if the forms equal that word. */
+static const struct part {
+    const char *end, *forms;
+} svg_part = {".svg.gp", "svg "}, print_part = {".png.gp", "png pdf"};
+
+static int write_part(const char *dir, const char *name, struct part part,
+                      struct sim_err *err)
+{
+    char path[PATH_MAX];
+    struct ha_file file;
+    char *text = NULL;
+
+    join(path, dir, name, ".gp");
+    int rc = ha_file_read(path, &text, err);
+
+    join(path, dir, name, part.end);
+    rc = rc == 0 ? ha_file_open(&file, path, err) : rc;
+    if (rc == 0) {
+        const char *forms = strstr(text, SLIDE_FORMS);
+
+        SIM_CHECK(forms != NULL);
+        fprintf(file.stream, "%.*s%s%s", (int)(forms - text), text, part.forms,
+                forms + strlen(SLIDE_FORMS));
+        rc = ha_file_commit(&file, err);
+    }
+    free(text);
+    return rc;
+}
+
+/* If only slides.pdf fails, the pictures of the slides stay. */
+static int draw_slides(const struct plot_deck *deck, struct sim_err *err)
+{
+    const uint32_t n_groups = (uint32_t)fmin(sim_threads_granted(), deck->n_slides);
+    const struct plot_script *end = deck->slide + deck->n_slides;
+    struct drawing d = {.deck = deck};
+    char path[PATH_MAX];
+    int rc = 0;
+
+    for (; d.n_jobs < n_groups; d.n_jobs++) {
+        d.job[d.n_jobs] = (struct job){d.n_jobs, n_groups, .end = print_part.end};
+    }
+    d.job[d.n_jobs++] = (struct job){0, 1, .end = svg_part.end};
+    d.job[d.n_jobs++] = (struct job){.step = 0};
+    for (const struct plot_script *s = deck->slide; rc == 0 && s < end; s++) {
+        rc = write_part(deck->dir, s->name, svg_part, err);
+        rc = rc == 0 ? write_part(deck->dir, s->name, print_part, err) : rc;
+    }
+    if (rc == 0) {
+        run_jobs(&d);
+        rc = first_error(&d, 0, d.n_jobs - 1, err);
+    }
+    for (const struct plot_script *s = deck->slide; s < end; s++) {
+        join(path, deck->dir, s->name, svg_part.end);
+        unlink(path);
+        join(path, deck->dir, s->name, print_part.end);
+        unlink(path);
+    }
+    rc = finish_pictures(deck, PLOT_SLIDE, rc, err);
+    return rc == 0 ? first_error(&d, d.n_jobs - 1, d.n_jobs, err) : rc;
+}
+
 int plot_deck_write(const struct plot_deck *deck, struct sim_err *err)
 {
     const struct ha_name pages =
@@ -344,12 +467,9 @@ int plot_deck_write(const struct plot_deck *deck, struct sim_err *err)
     SIM_CHECK(deck->n_pages > 0);
     join(path, deck->dir, "slides", ".pdf");
     unlink(path);
-    int rc = draw_pictures(deck->slide, deck->n_slides, PLOT_SLIDE, deck->dir, err);
+    int rc = write_script(deck->dir, "slides", "slides", pages.s, err);
 
-    rc = rc == 0 ? write_script(deck->dir, "slides", "slides", pages.s, err) : rc;
-    rc = rc == 0
-             ? run_scripts(&(struct plot_script){.name = "slides"}, 1, deck->dir, err)
-             : rc;
+    rc = rc == 0 ? draw_slides(deck, err) : rc;
     rc = rc == 0 ? finish(deck->dir, "slides", ".pdf", "%%EOF", err) : rc;
     if (rc != 0) {
         unlink(path);

@@ -12,13 +12,6 @@ int plot_charts_prepare(const char *dir, struct sim_err *err);
 /* Lays out a chart about a subject. Returns false when there is nothing to draw. */
 typedef bool (*plot_chart_fill)(const void *subject, struct plot_chart *chart);
 
-/* Draws a chart for a page or a phone, whose name and shape are set, as SVG. When
- * `fill` returns false, nothing is written and the headline stays empty. Errors:
- * SIM_ERR_TOOL (gnuplot is missing or failed), SIM_ERR_IO. No half-written picture
- * remains. */
-int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
-                    const char *dir, struct sim_err *err);
-
 /* ---- the deck ---- */
 
 #define PLOT_MOST_PAGES  16 /* six with pictures, and the pages of `changes` */
@@ -48,7 +41,12 @@ int plot_slide_draw(struct plot_chart *chart, plot_chart_fill fill, const void *
 struct ha_name plot_deck_pages(const struct plot_deck *deck, const char *separator);
 
 /* Draws each slide as SVG, PNG and PDF, and writes slides.pdf and its script. The deck
- * must have a page. Errors: as plot_chart_draw; no half-written deck remains. */
+ * must have a page. Errors: SIM_ERR_TOOL (gnuplot is missing or failed), SIM_ERR_IO. No
+ * half-written picture remains. The caller must hold signals back, because they could
+ * reach a thread that does not wait for gnuplot. */
 int plot_deck_write(const struct plot_deck *deck, struct sim_err *err);
+
+/* As plot_deck_write, for charts of a page or a phone: it draws only their SVG. */
+int plot_svgs_write(const struct plot_deck *deck, struct sim_err *err);
 
 #endif

@@ -80,73 +80,75 @@ static int read_svg(const char *path, struct sim_arena *arena, const char **svg,
     return rc;
 }
 
-struct page_chart {
-    const char *name;
-    plot_chart_fill fill;
-    const void *subject;
-};
-
-static int draw_both(const struct page_chart *what, const char *dir,
-                     struct sim_arena *arena, struct plot_picture *out,
-                     struct sim_err *err)
+/* Draws all charts in one shape. A chart without a finding is not drawn for phones. */
+static int draw_shape(const struct plot_page_chart *what, uint32_t n,
+                      enum plot_shape shape, const char *dir, struct sim_arena *arena,
+                      struct sim_err *err)
 {
-    const char *path = sim_arena_printf(arena, "%s/%s.svg", dir, what->name);
-    struct plot_chart page = {.name = what->name, .shape = PLOT_PAGE};
-    struct plot_chart phone = {.name = what->name, .shape = PLOT_PHONE};
-    int rc = plot_chart_draw(&page, what->fill, what->subject, dir, err);
+    struct plot_deck deck = {.dir = dir};
+    int rc = 0;
 
-    if (rc != 0 || !page.has_finding) {
-        return rc;
+    for (const struct plot_page_chart *c = what; rc == 0 && c < what + n; c++) {
+        struct plot_chart chart = {.name = c->name, .shape = shape};
+
+        if (shape == PLOT_PAGE || c->out->has_finding) {
+            rc = plot_slide_draw(&chart, c->layout, c->subject, &deck, err);
+        }
+        if (shape == PLOT_PAGE && chart.has_finding) {
+            *c->out = (struct plot_picture){
+                true, .title = sim_arena_strdup(arena, chart.headline)};
+        }
     }
-    out->title = sim_arena_strdup(arena, page.headline);
-    rc = read_svg(path, arena, &out->wide, err);
-    rc = rc == 0 ? plot_chart_draw(&phone, what->fill, what->subject, dir, err) : rc;
-    rc = rc == 0 ? read_svg(path, arena, &out->narrow, err) : rc;
-    out->has_finding = rc == 0;
+    rc = rc == 0 ? plot_svgs_write(&deck, err) : rc;
+    for (const struct plot_page_chart *c = what; rc == 0 && c < what + n; c++) {
+        if (c->out->has_finding) {
+            rc = read_svg(sim_arena_printf(arena, "%s/%s.svg", dir, c->name), arena,
+                          shape == PLOT_PAGE ? &c->out->wide : &c->out->narrow, err);
+        }
+    }
     return rc;
 }
 
-int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subject,
-                     struct sim_arena *arena, struct plot_picture *out,
-                     struct sim_err *err)
+int plot_subjects_svg(const struct plot_page_chart *what, uint32_t n,
+                      struct sim_arena *arena, struct sim_err *err)
 {
     static const char *const end[] = {"svg", "gp", "dat"};
     const char *tmp = getenv("TMPDIR");
     char *dir = sim_arena_printf(arena, "%s/nines-XXXXXX",
                                  tmp != NULL && tmp[0] != '\0' ? tmp : "/tmp");
 
-    *out = (struct plot_picture){.has_finding = false};
+    for (uint32_t k = 0; k < n; k++) {
+        *what[k].out = (struct plot_picture){.has_finding = false};
+    }
     if (mkdtemp(dir) == NULL) {
         return sim_err_set(err, SIM_ERR_IO, "cannot make a directory %s: %s", dir,
                            strerror(errno));
     }
-    const int rc =
-        draw_both(&(struct page_chart){name, layout, subject}, dir, arena, out, err);
+    int rc = draw_shape(what, n, PLOT_PAGE, dir, arena, err);
 
-    for (size_t i = 0; i < sizeof(end) / sizeof(end[0]); i++) {
-        unlink(sim_arena_printf(arena, "%s/%s.%s", dir, name, end[i]));
+    rc = rc == 0 ? draw_shape(what, n, PLOT_PHONE, dir, arena, err) : rc;
+    for (uint32_t k = 0; k < n; k++) {
+        what[k].out->has_finding &= rc == 0;
+        for (size_t i = 0; i < sizeof(end) / sizeof(end[0]); i++) {
+            unlink(sim_arena_printf(arena, "%s/%s.%s", dir, what[k].name, end[i]));
+        }
     }
     unlink(sim_arena_printf(arena, "%s/style.gp", dir));
     rmdir(dir);
     return rc;
 }
 
-int plot_chart_svg(const struct ha_decision *decision, const char *name,
-                   struct sim_arena *arena, struct plot_picture *out,
-                   struct sim_err *err)
+struct plot_page_chart plot_chart_of_advice(const struct ha_decision *decision,
+                                            const char *name, struct sim_arena *arena,
+                                            struct plot_picture *out)
 {
+    struct subject *subject = sim_arena_alloc(arena, sizeof(*subject));
     size_t k = 0;
 
     while (k < N_KINDS && strcmp(kinds[k].name, name) != 0) {
         k++;
     }
-    SIM_CHECK(k < N_KINDS);
-    *out = (struct plot_picture){.has_finding = false};
-    if (decision->n == 0) {
-        return 0;
-    }
-    const struct subject subject = {plot_designs_choose(decision, PAGE_DESIGNS),
-                                    &kinds[k]};
-
-    return plot_subject_svg(name, fill, &subject, arena, out, err);
+    SIM_CHECK(k < N_KINDS && decision->n > 0);
+    *subject = (struct subject){plot_designs_choose(decision, PAGE_DESIGNS), &kinds[k]};
+    return (struct plot_page_chart){name, fill, subject, out};
 }

@@ -8,7 +8,7 @@
 #include "plots/shown_designs.h"
 
 /* Adds each chart that has data to the deck's directory (plot_slide_draw). The
- * advice must have its decision; `lead` may be NULL. Errors: as plot_chart_draw. */
+ * advice must have its decision; `lead` may be NULL. Errors: as plot_slide_draw. */
 int plot_charts_draw(const struct ha_decision *decision, const struct plot_lead *lead,
                      struct plot_deck *deck, struct sim_err *err);
 
@@ -26,16 +26,23 @@ struct plot_picture {
         *narrow; /* <svg> elements, for screens and paper and for phones */
 };
 
-/* Draws the chart of this name in a temporary directory (TMPDIR), and removes that
- * again. The texts lie in the arena. The charts topology and survival need rows whose
- * losses were played. Errors: as plot_chart_draw. */
-int plot_chart_svg(const struct ha_decision *decision, const char *name,
-                   struct sim_arena *arena, struct plot_picture *out,
-                   struct sim_err *err);
+/* A chart to draw for a page, and where its picture goes. */
+struct plot_page_chart {
+    const char *name;
+    plot_chart_fill layout;
+    const void *subject;
+    struct plot_picture *out;
+};
 
-/* As plot_chart_svg, for a chart about another subject than the advice. */
-int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subject,
-                     struct sim_arena *arena, struct plot_picture *out,
-                     struct sim_err *err);
+/* Returns the chart of this name (plots/charts.def), for a decision that has rows. The
+ * charts topology and survival need rows whose losses were played. */
+struct plot_page_chart plot_chart_of_advice(const struct ha_decision *decision,
+                                            const char *name, struct sim_arena *arena,
+                                            struct plot_picture *out);
+
+/* Draws n charts in a temporary directory (TMPDIR), and removes that again. The texts
+ * lie in the arena. Errors and signals: as plot_deck_write. */
+int plot_subjects_svg(const struct plot_page_chart *what, uint32_t n,
+                      struct sim_arena *arena, struct sim_err *err);
 
 #endif

@@ -12,7 +12,7 @@
 int plot_sweep_check(const struct ha_sweep *sweep, struct sim_err *err);
 
 /* Draws the chart as a slide; `method` names service and seed. The sweep must
- * pass plot_sweep_check. Errors: as plot_chart_draw. */
+ * pass plot_sweep_check. Errors: as plot_slide_draw. */
 int plot_sweep_draw(const struct ha_sweep *sweep, const char *method,
                     struct plot_deck *deck, struct sim_err *err);
 

@@ -245,8 +245,7 @@ static int read_revision(const struct asked *a, uint32_t revision,
 static int simulate(struct asked *a, struct ha_audit *audit, uint32_t n,
                     struct sim_err *err)
 {
-    struct cli_progress progress;
-    const struct ha_runner runner = cli_effort_start(&a->effort, &a->talk, &progress);
+    const struct ha_runner runner = cli_effort_start(&a->effort, &a->talk);
     int rc = cli_stores_open(&a->stores, &audit->cells, err);
 
     if (rc == 0 && n > 1 && audit->cells.store == NULL) {
@@ -263,7 +262,7 @@ static int simulate(struct asked *a, struct ha_audit *audit, uint32_t n,
     if (rc == 0 && n > 1) {
         ha_revisions_judge(&a->revisions, runner);
     }
-    cli_progress_end(&progress);
+    cli_progress_end();
     if (rc == 0 && !a->talk.is_quiet) {
         const struct ha_cell_count count = ha_cells_count(&audit->cells);
 
@@ -330,9 +329,15 @@ static int show(struct asked *a, struct ha_audit *audit, uint32_t n,
                                     .can_run = can_run(a, audit),
                                     .confidence = sim_study_default().confidence};
 
-    if (cli_outputs_use(&a->outputs, "html") &&
-        plot_audit_pictures(audit, &audit->arena, &view.ranking, &view.map, err) != 0) {
-        fprintf(stderr, "warning: the page has no charts: %s\n", err->message);
+    if (cli_outputs_use(&a->outputs, "html")) {
+        cli_signals_hold();
+        const int failed =
+            plot_audit_pictures(audit, &audit->arena, &view.ranking, &view.map, err);
+
+        cli_signals_release();
+        if (failed != 0) {
+            fprintf(stderr, "warning: the page has no charts: %s\n", err->message);
+        }
     }
     int rc = cli_outputs_write(&a->outputs, &view, err);
 

@@ -170,6 +170,7 @@ static int simulate(struct cli_asked_designs *a, struct ha_comparison *c,
         cli_add_side_runs(&a->effort, &a->outputs, c, &a->sides, &err) != 0) {
         return cli_fail(&err);
     }
+    cli_progress_start(&a->talk);
     if (wants_comment(a, c) && c->n_differences == 1) {
         revision = ha_revision_study(&advice->decision, c);
         report.compared.revision = &revision;
@@ -188,6 +189,7 @@ static int simulate(struct cli_asked_designs *a, struct ha_comparison *c,
         revision = ha_revision_study(&advice->decision, c);
         report.compared.revision = &revision;
     }
+    cli_progress_end();
     report.compared.is_stopped = cli_is_stopped();
     for (uint32_t i = 0; i < c->n_targets; i++) {
         cli_outputs_warn(&a->outputs, ha_fleet_warning(&c->target[i].design));
@@ -196,7 +198,7 @@ static int simulate(struct cli_asked_designs *a, struct ha_comparison *c,
         (a->charts != NULL &&
          cli_draw_charts(&advice->decision, NULL, &(struct plot_deck){.dir = a->charts},
                          &a->talk, &err) != 0) ||
-        (a->page != NULL && cli_write_report(a->page, &report, &err) != 0) ||
+        (a->page != NULL && cli_write_report(a->page, &report, &a->talk, &err) != 0) ||
         cli_fix_advice(&a->fix, &a->outputs, &advice->decision, &err) != 0) {
         return cli_fail(&err);
     }

@@ -140,8 +140,7 @@ static bool needs_simulation(const struct asked *a)
 static int study(struct asked *a, struct ha_comparison *c, struct cli_capacity *q,
                  struct sim_err *err)
 {
-    struct cli_progress progress;
-    struct cli_progress_of of = {&progress, c->target->name, c->target->model->year_s};
+    struct cli_progress_of of = {c->target->name, c->target->model->year_s};
 
     q->n_targets = c->n_targets;
     q->is_plain = a->is_plain;
@@ -155,9 +154,9 @@ static int study(struct asked *a, struct ha_comparison *c, struct cli_capacity *
     rc = rc == 0 && a->charts != NULL ? plot_charts_prepare(a->charts, err) : rc;
     q->study.progress = cli_progress_show;
     q->study.progress_context = &of;
-    cli_progress_start(&progress, &a->talk);
+    cli_progress_start(&a->talk);
     rc = rc == 0 ? cli_capacity_decide(q, err) : rc;
-    cli_progress_end(&progress);
+    cli_progress_end();
     q->study.progress_context = NULL;
     return rc;
 }

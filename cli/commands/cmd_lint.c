@@ -234,7 +234,6 @@ static int find_prices(const struct asked *a, const struct ha_design_request *re
     struct cli_effort effort = a->effort;
     struct ha_advice_wishes wishes = cli_effort_wishes(&effort, HA_OFFER(fixes));
     const bool has_loss = effort.survive > HA_SURVIVES_NONE;
-    struct cli_progress progress;
     int rc = 0;
 
     wishes.rules = a->rules;
@@ -254,10 +253,10 @@ static int find_prices(const struct asked *a, const struct ha_design_request *re
         effort.precision = fmax(effort.precision, effort.usual_precision);
     }
     if (a->wants_price && (lint->n > 0 || has_loss) && !ha_lint_is_unplaced(lint)) {
-        const struct ha_runner runner = cli_effort_start(&effort, &a->talk, &progress);
+        const struct ha_runner runner = cli_effort_start(&effort, &a->talk);
 
         rc = ha_lint_prices_find(prices, lint, request, runner, wishes, err);
-        cli_progress_end(&progress);
+        cli_progress_end();
     }
     if (rc == 0 && prices->advice.decision.n > 0) {
 

@@ -112,13 +112,12 @@ static int check(struct asked *a, struct ha_plan *plan, struct sim_err *err)
 
 static int search(const struct asked *a, struct ha_plan *plan, struct sim_err *err)
 {
-    struct cli_progress progress;
     int rc;
 
     plan->wishes.losses = a->charts != NULL ? HA_LOSE_ALL : 0;
-    plan->runner = cli_effort_start(&a->effort, &a->talk, &progress);
+    plan->runner = cli_effort_start(&a->effort, &a->talk);
     rc = ha_plan_search(plan, err);
-    cli_progress_end(&progress);
+    cli_progress_end();
     return rc;
 }
 

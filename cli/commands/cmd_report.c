@@ -43,7 +43,7 @@ static int write_all(struct cli_asked_designs *a, struct ha_comparison *c,
         return cli_fail(&err);
     }
     answer->compared.is_stopped = cli_is_stopped();
-    if (cli_write_report(a->page, answer, &err) != 0 ||
+    if (cli_write_report(a->page, answer, &a->talk, &err) != 0 ||
         (a->charts != NULL &&
          cli_draw_charts(&advice->decision, *lead.title != '\0' ? &lead : NULL,
                          &answer->deck, &a->talk, &err) != 0)) {
@@ -123,7 +123,7 @@ static int report_cluster(struct cli_asked_designs *a, struct ha_comparison *c)
     answer.fleet_flags = &a->fleet;
     if (cli_fleet_read_tenants(&a->fleet, 1, &err) != 0 ||
         (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
-        cli_write_cluster_report(a->page, c->target, &answer, &err) != 0 ||
+        cli_write_cluster_report(a->page, c->target, &answer, &a->talk, &err) != 0 ||
         cli_write_deck(&answer.deck, &a->talk, &err) != 0) {
         return cli_fail(&err);
     }

@@ -174,20 +174,17 @@ static int draw(const struct cli_sweep_answer *view, const struct asked *a,
 static int simulate(struct asked *a, struct ha_sweep *sweep, struct sim_err *err)
 {
     const struct cli_talk silent = {.progress = CLI_PROGRESS_NONE};
-    struct cli_progress progress;
     int rc = cli_stores_open(&a->stores, &sweep->cells, err);
 
     if (rc == 0 && a->stores.merges.n > 0) {
-        rc = ha_sweep_look_up(sweep, cli_effort_start(&a->effort, &silent, &progress),
-                              err);
+        rc = ha_sweep_look_up(sweep, cli_effort_start(&a->effort, &silent), err);
         if (rc == 0 && !cli_is_stopped()) {
             cli_stores_report_merge(&a->stores, &sweep->cells, &a->talk);
         }
     }
     if (rc == 0) {
-        rc =
-            ha_sweep_run(sweep, cli_effort_start(&a->effort, &a->talk, &progress), err);
-        cli_progress_end(&progress);
+        rc = ha_sweep_run(sweep, cli_effort_start(&a->effort, &a->talk), err);
+        cli_progress_end();
     }
     if (rc == 0 && !a->talk.is_quiet) {
         cli_stores_report_run(&a->stores, &sweep->cells);

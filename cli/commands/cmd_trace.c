@@ -97,8 +97,7 @@ static int add_state_around(struct cli_trace_flags *a, const struct ha_trace *t,
 static struct ha_longest find_worst(const struct cli_trace_flags *a,
                                     const struct ha_target *target, uint32_t service)
 {
-    struct cli_progress progress;
-    struct cli_progress_of of = {&progress, target->name, target->model->year_s};
+    struct cli_progress_of of = {target->name, target->model->year_s};
     struct sim_study study = sim_study_default();
 
     study.seed = cli_trace_seed(a);
@@ -107,11 +106,11 @@ static struct ha_longest find_worst(const struct cli_trace_flags *a,
     study.stop = cli_stop_flag();
     study.progress = cli_progress_show;
     study.progress_context = &of;
-    cli_progress_start(&progress, &a->talk);
+    cli_progress_start(&a->talk);
 
     const struct ha_longest longest = ha_trace_longest(target, &study);
 
-    cli_progress_end(&progress);
+    cli_progress_end();
     return longest;
 }
 

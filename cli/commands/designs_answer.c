@@ -33,15 +33,14 @@ int cli_add_side_runs(const struct cli_effort *effort,
 {
     const bool lists_services = cli_outputs_need(outputs, CLI_FROM_TREE) ||
                                 cli_outputs_need(outputs, CLI_FROM_ROWS);
-    struct cli_progress progress;
-    const struct ha_runner runner = cli_effort_start(effort, outputs->talk, &progress);
+    const struct ha_runner runner = cli_effort_start(effort, outputs->talk);
     int rc = 0;
 
     for (uint32_t i = 0; i < c->n && lists_services && rc == 0; i++) {
         rc = ha_side_runs_add_services(runs, &c->target[i], c->finding[i].result,
                                        &runner, err);
     }
-    cli_progress_end(&progress);
+    cli_progress_end();
     return rc;
 }
 

@@ -23,19 +23,23 @@ _Static_assert(sizeof(charts) / sizeof(*charts) < CLI_MOST_CHARTS, "too many cha
 static int draw_charts(struct sim_arena *arena, struct cli_report_answer *report,
                        struct sim_err *err)
 {
-    int rc = 0;
+    const struct ha_decision *decision = report->compared.decision;
+    struct plot_page_chart what[CLI_MOST_CHARTS];
+    uint32_t n = 0;
 
-    cli_signals_hold();
-    for (size_t i = 0; rc == 0 && i < sizeof(charts) / sizeof(*charts); i++) {
+    for (size_t i = 0; decision->n > 0 && i < sizeof(charts) / sizeof(*charts); i++) {
         struct cli_report_chart *chart = &report->chart[report->n_charts++];
 
         chart->name = charts[i];
-        rc = plot_chart_svg(report->compared.decision, chart->name, arena,
-                            &chart->picture, err);
         /* It would show the current design on a cluster that the user does not have. */
-        chart->picture.has_finding &=
-            report->on_given_host == NULL || strcmp(chart->name, "topology") != 0;
+        if (report->on_given_host == NULL || strcmp(chart->name, "topology") != 0) {
+            what[n++] =
+                plot_chart_of_advice(decision, chart->name, arena, &chart->picture);
+        }
     }
+    cli_signals_hold();
+    const int rc = plot_subjects_svg(what, n, arena, err);
+
     cli_signals_release();
     return rc;
 }
@@ -61,8 +65,9 @@ static int decide_nodes(struct cli_capacity *q, struct cli_report_answer *report
 
     chart->name = "capacity";
     cli_signals_hold();
-    rc = plot_subject_svg(chart->name, plot_capacity_fill, report->nodes, q->arena,
-                          &chart->picture, err);
+    rc = plot_subjects_svg(&(struct plot_page_chart){chart->name, plot_capacity_fill,
+                                                     report->nodes, &chart->picture},
+                           1, q->arena, err);
     cli_signals_release();
     return rc == 0 && report->deck.dir != NULL
                ? cli_draw_nodes(&q->answer, &report->deck, err)
@@ -322,7 +327,6 @@ static int price_others(struct sim_arena *arena, struct cli_report_answer *repor
     if (today->lint.n == 0 || decision->is_direct) {
         return 0;
     }
-    runner.progress = NULL;
     runner.experience = NULL;
     return ha_lint_prices_of_others(prices, &today->lint, &today->variant.request,
                                     runner, (struct ha_advice_wishes){.losses = 0},
@@ -330,11 +334,12 @@ static int price_others(struct sim_arena *arena, struct cli_report_answer *repor
 }
 
 int cli_write_report(const char *path, struct cli_report_answer *report,
-                     struct sim_err *err)
+                     const struct cli_talk *talk, struct sim_err *err)
 {
     const struct ha_decision *decision = report->compared.decision;
     struct sim_arena arena;
 
+    cli_progress_start(talk);
     sim_arena_init(&arena);
     struct cli_report_outage *outage = sim_arena_alloc(&arena, sizeof(*outage));
     struct ha_comparison *files = sim_arena_calloc(&arena, 1, sizeof(*files));
@@ -352,6 +357,7 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
         rc = find_nodes(&nodes, report, files, err);
         rc = rc == 0 ? price_others(&arena, report, err) : rc;
     }
+    cli_progress_end();
     if (cli_report_leads_with_nodes(report)) {
         const struct plot_lead lead = cli_report_slide_lead(&arena, report);
 
@@ -370,7 +376,8 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
 }
 
 int cli_write_cluster_report(const char *path, struct ha_target *cluster,
-                             struct cli_report_answer *report, struct sim_err *err)
+                             struct cli_report_answer *report,
+                             const struct cli_talk *talk, struct sim_err *err)
 {
     struct cli_capacity q = {&cluster->arena,
                              report->fleet_flags,
@@ -379,8 +386,11 @@ int cli_write_cluster_report(const char *path, struct ha_target *cluster,
                              .is_plain = true,
                              .vary = report->designs->vary,
                              .study = study_of(report->compared.effort)};
+
+    cli_progress_start(talk);
     int rc = decide_nodes(&q, report, err);
 
+    cli_progress_end();
     report->is_cluster = true;
     if (rc == 0 && report->nodes != NULL) {
         rc = cli_write_file(path, "html", &cli_cluster_report_view, report, err);

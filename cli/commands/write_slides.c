@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "cli/console/progress.h"
 #include "cli/console/signals.h"
 #include "cli/views/fleet_view.h"
 #include "models/advice/words/decision_summary.h"
@@ -99,14 +100,16 @@ int cli_write_deck(const struct plot_deck *deck, const struct cli_talk *talk,
     if (deck->n_pages == 0) {
         return 0;
     }
+    fflush(stdout); /* The answer comes before the progress line. */
+    cli_progress_start(talk);
     cli_signals_hold();
     const int rc = plot_deck_write(deck, err);
 
+    cli_progress_end();
     cli_signals_release();
     if (rc == 0 && !talk->is_quiet) {
         const bool has_slash = deck->dir[strlen(deck->dir) - 1] == '/';
 
-        fflush(stdout);
         fprintf(stderr, "Slides: %s%sslides.pdf (%s)\n", deck->dir,
                 has_slash ? "" : "/", plot_deck_pages(deck, ", ").s);
     }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What --charts writes: the charts of an answer, and then their deck. The errors are
- * those of plot_chart_draw. */
+ * those of plot_deck_write. */
 #ifndef CLI_WRITE_SLIDES_H
 #define CLI_WRITE_SLIDES_H
 

@@ -13,6 +13,7 @@
 #include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "models/text/units.h"
+#include "sim/threads.h"
 
 #define MOST_YEARS   1e12
 #define MOST_EVENTS  3e8 /* by precision: some 15 minutes on two cores */
@@ -92,6 +93,7 @@ int cli_effort_settle(struct cli_effort *q, struct sim_err *err)
     if (q->max_time_s > 0) {
         cli_signals_limit_reading(q->max_time_s);
     }
+    sim_threads_grant((unsigned)q->jobs);
     return 0;
 }
 
@@ -136,21 +138,20 @@ int cli_effort_study(const struct cli_effort *q, const struct sim_model *model,
     return ha_runner_study(&runner, model, study, err);
 }
 
-static void show_progress(void *progress, const char *name, double year_s,
+static void show_progress(void *context, const char *name, double year_s,
                           const struct sim_progress *latest)
 {
-    cli_progress_show(latest, &(struct cli_progress_of){progress, name, year_s});
+    (void)context;
+    cli_progress_show(latest, &(struct cli_progress_of){name, year_s});
 }
 
 struct ha_runner cli_effort_start(const struct cli_effort *q,
-                                  const struct cli_talk *talk,
-                                  struct cli_progress *progress)
+                                  const struct cli_talk *talk)
 {
     struct ha_runner runner = make_runner(q);
 
     runner.progress = show_progress;
-    runner.context = progress;
-    cli_progress_start(progress, talk);
+    cli_progress_start(talk);
     return runner;
 }
 
@@ -158,8 +159,6 @@ int cli_effort_advise(const struct cli_effort *q, const struct cli_talk *talk,
                       struct ha_comparison *c, struct ha_advice_wishes wishes,
                       struct ha_advice *advice, struct sim_err *err)
 {
-    struct cli_progress progress;
-
     if (q->survive > HA_SURVIVES_NONE && q->survive != HA_SURVIVES_REGION &&
         !c->target[0].has_design) {
         sim_err_set(err, SIM_ERR_USAGE, "--survive: %.60s has no nodes and no zones",
@@ -167,10 +166,9 @@ int cli_effort_advise(const struct cli_effort *q, const struct cli_talk *talk,
         sim_err_hint(err, "leave it out, and ask with --slo");
         return -(int)SIM_ERR_USAGE;
     }
-    const int rc =
-        ha_advise(advice, c, cli_effort_start(q, talk, &progress), wishes, err);
+    const int rc = ha_advise(advice, c, cli_effort_start(q, talk), wishes, err);
 
-    cli_progress_end(&progress);
+    cli_progress_end();
     return rc;
 }
 

@@ -114,14 +114,14 @@ bool cli_effort_is_fixed(const struct cli_effort *effort);
 struct ha_advice_wishes cli_effort_wishes(const struct cli_effort *effort,
                                           unsigned offers);
 
-/* Reads the SLO and checks ranges, after parsing. Errors: SIM_ERR_USAGE. */
+/* Reads the SLO and checks ranges, after parsing. It also grants the threads of --jobs
+ * to drills and charts (sim/threads.h). Errors: SIM_ERR_USAGE. */
 int cli_effort_settle(struct cli_effort *effort, struct sim_err *err);
 
-/* The runner that the flags ask for. Signals stop it. It reports to `progress`, which
- * is started here and must be ended by the caller. */
+/* The runner that the flags ask for. Signals stop it. The progress line is started
+ * here, and the caller must end it. */
 struct ha_runner cli_effort_start(const struct cli_effort *effort,
-                                  const struct cli_talk *talk,
-                                  struct cli_progress *progress);
+                                  const struct cli_talk *talk);
 
 /* Makes the study of a model from the flags. Signals stop the study. Errors:
  * SIM_ERR_USAGE when the model does not have the service of --service. */

@@ -1,32 +1,54 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The progress line:
+ * The progress line names the phase, and counts its items where their number is known:
  *
+ *   quorum of 5 replicas, 3 of 4  ━━━━━━━━━━━───────────
  *   simulating prod  ━━━━━━━━───────  12 000 years  31.0 min/yr ±6 %  4 to 9 s left
  *
  * It is redrawn in place with a carriage return, and removed before the result is
- * printed. Between two reports of the engine, the time left counts down. The clock is
- * read only here, never by the simulation.
+ * printed. Nobody knows how many phases an answer will need, so the bar and the time
+ * are those of the phase. Only the engine can forecast a time, which counts down between
+ * two reports. The clock is read only here, never by the simulation.
  */
 #include "cli/console/progress.h"
 
 #include <math.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "cli/console/color.h"
+#include "models/text/activity.h"
 #include "models/text/estimate_text.h"
 #include "models/text/platform.h"
 #include "models/text/printable.h"
+#include "sim/check.h"
 #include "sim/thread_start.h"
 
 #define BAR_CELLS     22
 #define LEAST_CELLS   4
-#define MOST_NAME     20
-#define LEAD          15 /* "  simulating " and two spaces */
+#define MOST_PHASE    48
+#define LEAST_PHASE   12
+#define LEAST_LEFT_S  3.0 /* The next phases may well take longer than this. */
 #define REDRAW_S      0.1
 #define PLAIN_EVERY_S 5.0
+
+static struct cli_progress {
+    enum cli_progress_mode mode; /* resolved: bar, plain or none */
+    pthread_t thread;            /* draws; runs unless the mode is none */
+    pthread_mutex_t lock;        /* for everything below */
+    pthread_cond_t changed;      /* another phase, or the end */
+    clockid_t wait_clock;        /* by which a wait for `changed` ends */
+    bool is_over;
+    struct ha_name phase; /* empty: nothing yet */
+    uint32_t item, n_items;
+    double year_s;
+    struct sim_progress latest;
+    struct timespec at;    /* when `latest` arrived */
+    struct timespec began; /* when the first report of this phase arrived */
+} progress = {.mode = CLI_PROGRESS_NONE};
 
 static double since(const struct timespec *then)
 {
@@ -39,7 +61,7 @@ static double since(const struct timespec *then)
 
 static struct ha_text time_left(double left_s)
 {
-    return ha_about(fmax(left_s, 1), left_s < 10 ? 1 : 2);
+    return ha_about(left_s, left_s < 10 ? 1 : 2);
 }
 
 /* "4 s left", "4 to 9 s left", "40 s to 2.5 min left". */
@@ -72,11 +94,8 @@ static void write_numbers(const struct cli_progress *p, double left_s, char *tex
     if (latest->simulated_years > 0) {
         fprintf(out, "%s %s", ha_count(latest->simulated_years).s,
                 p->year_s > 0 ? "years" : "done");
-    } else {
-        fputs("starting", out);
-        if (since(&p->began) >= 1) {
-            fprintf(out, ", %.0f s", floor(since(&p->began)));
-        }
+    } else if (since(&p->began) >= 1) {
+        fprintf(out, "%.0f s so far", floor(since(&p->began)));
     }
     if (latest->relative_half_width < 1 && s_per_year > 0) {
         const double half = s_per_year * latest->relative_half_width;
@@ -86,26 +105,37 @@ static void write_numbers(const struct cli_progress *p, double left_s, char *tex
         fprintf(out, "   %s/yr ±%.0f%%", ha_duration(e).s,
                 ceil(100 * latest->relative_half_width));
     }
-    if (left_s >= 0 && isfinite(left_s)) {
+    if (left_s >= LEAST_LEFT_S && isfinite(left_s)) {
         write_time_left(out, left_s, left_s + latest->more_s);
     }
     fclose(out);
 }
 
+static struct ha_text count_of(const struct cli_progress *p)
+{
+    struct ha_text count = {""};
+
+    if (p->n_items > 1) {
+        snprintf(count.s, sizeof(count.s), ", %u of %u", p->item, p->n_items);
+    }
+    return count;
+}
+
 /* The line must fit into the terminal: a carriage return cannot remove a wrapped line.
- * On narrow terminals the bar is shortened first, then the name is dropped. */
+ * On narrow terminals the bar is shortened first, and then the phase. */
 static void write_bar(FILE *out, const struct cli_progress *p, double done,
                       const char *numbers)
 {
-    const int room = cli_width(stderr) - 1 - ha_text_width(numbers);
-    const int name_width = (int)fmin(ha_text_width(p->name), MOST_NAME);
-    const bool has_name = room >= LEAD + name_width;
-    const int left = room - LEAD - name_width - 4;
-    const int cells = left < LEAST_CELLS ? 0 : left < BAR_CELLS ? left : BAR_CELLS;
-    const int full = (int)lround(done * cells);
+    const struct ha_text count = count_of(p);
+    const int room =
+        cli_width(stderr) - 5 - ha_text_width(count.s) - ha_text_width(numbers);
+    const struct ha_name phase = ha_short(p->phase.s, (int)fmin(room, MOST_PHASE));
+    const int left = room - ha_text_width(phase.s) - 4;
+    const int cells = left < LEAST_CELLS || done <= 0 ? 0 : (int)fmin(left, BAR_CELLS);
+    const int full = (int)floor(done * cells);
 
-    if (has_name) {
-        fprintf(out, "  simulating %s  ", ha_short(p->name, MOST_NAME).s);
+    if (room >= LEAST_PHASE) {
+        fprintf(out, "  %s%s  ", phase.s, count.s);
     }
     fputs(cli_color_on(stderr, CLI_GOOD), out);
     for (int i = 0; i < cells; i++) {
@@ -147,16 +177,17 @@ static void draw(const struct cli_progress *p)
     if (p->mode == CLI_PROGRESS_PLAIN) {
         char part[16] = "";
 
-        if (done > 0) {
+        if (done > 0 && p->latest.simulated_years > 0) {
             snprintf(part, sizeof(part), "%.0f%%, ", floor(100 * done));
         }
-        fprintf(stderr, "simulating %s: %s%s\n", p->name, part, numbers);
+        fprintf(stderr, "%s%s%s%s%s\n", p->phase.s, count_of(p).s,
+                numbers[0] != '\0' ? ": " : "", part, numbers);
     } else {
         draw_bar(p, done, numbers);
     }
 }
 
-/* Waits for the next study or the end of all, but at most for this time. */
+/* Waits for the next phase or the end of all, but at most for this time. */
 static void wait_for_news(struct cli_progress *p, double most_s)
 {
     struct timespec until;
@@ -176,7 +207,7 @@ static void *draw_until_end(void *context)
 
     pthread_mutex_lock(&p->lock);
     while (!p->is_over) {
-        if (p->name != NULL) {
+        if (p->phase.s[0] != '\0') {
             draw(p);
         }
         wait_for_news(p, is_bar ? REDRAW_S : PLAIN_EVERY_S);
@@ -205,8 +236,37 @@ static bool start_thread(struct cli_progress *p)
     return failed == 0;
 }
 
-void cli_progress_start(struct cli_progress *p, const struct cli_talk *talk)
+/* The caller holds the lock. */
+static void note(struct cli_progress *p, const char *phase, struct sim_progress latest)
 {
+    const struct ha_name own = ha_short(phase, sizeof(own.s));
+
+    p->latest = latest;
+    clock_gettime(CLOCK_MONOTONIC, &p->at);
+    if (strcmp(p->phase.s, own.s) != 0) {
+        p->phase = own;
+        p->n_items = 0;
+        p->began = p->at;
+        pthread_cond_signal(&p->changed); /* draw it now */
+    }
+}
+
+static void show_activity(const char *phase, uint32_t item, uint32_t n_items)
+{
+    const double done = item > 0 ? (item - 1.0) / n_items : 0;
+
+    pthread_mutex_lock(&progress.lock);
+    note(&progress, phase, (struct sim_progress){.fraction_done = done, .eta_s = -1});
+    progress.item = item;
+    progress.n_items = n_items;
+    pthread_mutex_unlock(&progress.lock);
+}
+
+void cli_progress_start(const struct cli_talk *talk)
+{
+    struct cli_progress *p = &progress;
+
+    SIM_CHECK(p->mode == CLI_PROGRESS_NONE);
     *p = (struct cli_progress){.mode = (enum cli_progress_mode)talk->progress};
     if (p->mode == CLI_PROGRESS_AUTO) {
         p->mode = cli_is_terminal(stderr) && !talk->is_quiet ? CLI_PROGRESS_BAR
@@ -215,35 +275,32 @@ void cli_progress_start(struct cli_progress *p, const struct cli_talk *talk)
     if (p->mode != CLI_PROGRESS_NONE && !start_thread(p)) {
         p->mode = CLI_PROGRESS_NONE;
     }
+    ha_activity_listen(p->mode != CLI_PROGRESS_NONE ? show_activity : NULL);
 }
 
 void cli_progress_show(const struct sim_progress *latest, void *context)
 {
     const struct cli_progress_of *of = context;
-    struct cli_progress *p = of->progress;
+    char phase[sizeof(progress.phase.s)];
 
-    if (p->mode == CLI_PROGRESS_NONE) {
+    if (progress.mode == CLI_PROGRESS_NONE) {
         return;
     }
-    pthread_mutex_lock(&p->lock);
-    const bool is_new = p->name != of->name;
-
-    p->name = of->name;
-    p->year_s = of->year_s;
-    p->latest = *latest;
-    clock_gettime(CLOCK_MONOTONIC, &p->at);
-    if (is_new) {
-        p->began = p->at;
-        pthread_cond_signal(&p->changed); /* draw it now */
-    }
-    pthread_mutex_unlock(&p->lock);
+    snprintf(phase, sizeof(phase), "simulating %s", of->name);
+    pthread_mutex_lock(&progress.lock);
+    note(&progress, phase, *latest);
+    progress.year_s = of->year_s;
+    pthread_mutex_unlock(&progress.lock);
 }
 
-void cli_progress_end(struct cli_progress *p)
+void cli_progress_end(void)
 {
+    struct cli_progress *p = &progress;
+
     if (p->mode == CLI_PROGRESS_NONE) {
         return;
     }
+    ha_activity_listen(NULL);
     pthread_mutex_lock(&p->lock);
     p->is_over = true;
     pthread_cond_signal(&p->changed);

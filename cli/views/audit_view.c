@@ -192,7 +192,7 @@ static void add_unjudged(struct cli_document *doc, const struct ha_audit *a)
         n += a->row[i]->tier == HA_TIER_UNJUDGED && !a->row[i]->is_input;
         n_unplaced += a->row[i]->is_unplaced;
     }
-    if (n > 0) {
+    if (n > 0 && (a->n_leading > 0 || !a->is_incomplete)) {
         cli_add(doc, " %u more could not be judged.", n);
     }
     if (n_unplaced > 1 && 2 * n_unplaced > a->n_rows) {
@@ -207,12 +207,17 @@ static void add_verdict(struct cli_document *doc, const struct ha_audit *a)
     const bool has_zones = a->cluster.design.host.n_zones > 1;
     const uint32_t n = has_zones ? c.zone : c.node;
 
-    cli_paragraph(doc, "A %s takes down %u of %u service%s%s%s",
-                  has_zones ? "zone outage" : "node failure", n, c.n, cli_plural(c.n),
-                  a->has_entry ? " that users reach" : "",
-                  has_zones ? cli_text(doc, "; a node failure takes down %u.", c.node)
-                            : ". All nodes are in one zone.")
-        ->role = c.zone > 0 || c.n == 0 ? CLI_BAD : CLI_GOOD;
+    if (a->is_incomplete && c.n == 0) {
+        cli_paragraph(doc, "No service has been judged yet.")->role = CLI_BAD;
+    } else {
+        cli_paragraph(doc, "A %s takes down %u of %u service%s%s%s",
+                      has_zones ? "zone outage" : "node failure", n, c.n,
+                      cli_plural(c.n), a->has_entry ? " that users reach" : "",
+                      has_zones
+                          ? cli_text(doc, "; a node failure takes down %u.", c.node)
+                          : ". All nodes are in one zone.")
+            ->role = c.zone > 0 || c.n == 0 ? CLI_BAD : CLI_GOOD;
+    }
     doc->last->is_answer = true;
     add_unjudged(doc, a);
     if (c.n_today > 0) {

@@ -21,6 +21,7 @@
 #include <string.h>
 
 #include "models/analysis/cause_ranking.h"
+#include "models/text/activity.h"
 #include "sim/clock.h"
 
 #define LEFT_OUT 1e-3 /* of the downtime: allows for what does not quite cancel */
@@ -298,6 +299,7 @@ int ha_difference_measure(struct ha_runner *runner, struct ha_variant *before,
         .negligible = wish.enough_s / a.model->year_s,
     };
 
+    ha_activity(0, 0, "comparing %s with a variant", before->target->name);
     study.began_s = runner->began_s > 0 ? runner->began_s : sim_clock_s();
     study.granted_events = ha_event_grant(runner->policy.budget, wish.stake);
     ha_event_charge(runner->policy.budget, wish.stake,

@@ -17,11 +17,13 @@
 
 #include "models/design/fingerprint.h"
 #include "models/drills/outcome_drills.h"
+#include "models/text/activity.h"
 #include "models/text/suggest.h"
 #include "models/workloads/workload_events.h"
 #include "sim/clock.h"
 #include "sim/memory.h"
 #include "sim/thread_start.h"
+#include "sim/threads.h"
 
 #define LEAST_TIME_S 0.1 /* for each variant, also when the time limit is used up */
 #define MOST_THREADS 256
@@ -171,6 +173,9 @@ int ha_runner_run(struct ha_runner *r, struct ha_variant *variant, uint32_t n,
 
     for (uint32_t i = 0;
          rc == 0 && i < n && (i == 0 || !sim_study_is_interrupted(&r->study)); i++) {
+        if (variant[i].target != NULL) {
+            ha_activity(i + 1, n, "simulating %s", variant[i].target->name);
+        }
         rc = ha_runner_simulate(r, &variant[i], n - i, err);
     }
     return rc;
@@ -333,6 +338,7 @@ static int simulate(struct work *w, struct sim_study *study)
 
     study->jobs = study->jobs / w->crew->n > 1 ? study->jobs / w->crew->n : 1;
     study->max_time_s = 0; /* else answers would depend on the machine */
+    sim_threads_grant(study->jobs);
 
     if (w->crew->cells->fill != NULL) {
         const int rc =
@@ -528,6 +534,13 @@ static int fill_cells(struct ha_runner *r, struct ha_cells *cells, bool only_loo
     }
     snprintf(cells->name, sizeof(cells->name), "%u %s", crew.n,
              cells->noun != NULL ? cells->noun : "designs");
+    if (crew.n > 0) {
+        ha_activity(0, 0, "simulating %s", cells->name);
+    }
+    /* The crew counts its cells, so the drills inside them do not report. */
+    ha_activity_listener *listener = ha_activity_listen(NULL);
+    const unsigned granted = sim_threads_granted();
+
     r->began_s = sim_clock_s();
     r->experience = NULL;
     crew.rc = crew.n > 0 ? sim_guard(learn, &crew, err) : 0;
@@ -540,6 +553,8 @@ static int fill_cells(struct ha_runner *r, struct ha_cells *cells, bool only_loo
     for (unsigned i = 0; i < n_started; i++) {
         pthread_join(thread[i], NULL);
     }
+    sim_threads_grant(granted);
+    ha_activity_listen(listener);
     cells->is_looked_up = only_looks_up;
     return crew.rc;
 }

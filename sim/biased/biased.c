@@ -45,7 +45,7 @@
 #include "sim/biased/growth.h"
 #include "sim/check.h"
 #include "sim/core/drivers.h"
-#include "sim/core/threads.h"
+#include "sim/threads.h"
 
 #define PILOT_WARMUP  0.25 /* of the usual warm-up: the pilot may be biased */
 #define PILOT_COARSE  3.0  /* its precision, over that of the run */

@@ -10,8 +10,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "sim/core/threads.h"
 #include "sim/measure/unseen.h"
+#include "sim/threads.h"
 
 #define STREAM       (UINT64_C(7) << 40) /* first history */
 #define PILOT_STREAM (UINT64_C(9) << 40)

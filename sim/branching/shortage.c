@@ -17,9 +17,9 @@
 #include <math.h>
 
 #include "sim/branching/branches.h"
-#include "sim/core/threads.h"
 #include "sim/measure/interval.h"
 #include "sim/memory.h"
+#include "sim/threads.h"
 
 #define PILOT_ROUNDS    4
 #define PILOT_HISTORIES 2 /* in one round */

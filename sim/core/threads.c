@@ -12,7 +12,7 @@
  * Since items are taken in order and every item taken is finished, the items merged
  * are always first..n-1 without a gap, also after an early stop.
  */
-#include "sim/core/threads.h"
+#include "sim/threads.h"
 
 #include <pthread.h>
 
@@ -42,6 +42,8 @@ struct worker {
     unsigned index;
 };
 
+static _Thread_local unsigned granted = 1;
+
 unsigned sim_threads_clamp(unsigned jobs)
 {
     return jobs < 1 ? 1 : jobs > MAX_JOBS ? MAX_JOBS : jobs;
@@ -50,6 +52,19 @@ unsigned sim_threads_clamp(unsigned jobs)
 unsigned sim_threads_places(unsigned jobs)
 {
     return 4 * sim_threads_clamp(jobs);
+}
+
+unsigned sim_threads_granted(void)
+{
+    return granted;
+}
+
+unsigned sim_threads_grant(unsigned jobs)
+{
+    const unsigned before = granted;
+
+    granted = sim_threads_clamp(jobs);
+    return before;
 }
 
 static unsigned place_of(const struct crew *crew, uint64_t item)

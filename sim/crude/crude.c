@@ -28,7 +28,7 @@
  * or a signal may stop the run sooner. The result then says that it is partial, and how
  * many years repeat it.
  *
- * Threads take replications in order and merge them in order (sim/core/threads.h), so
+ * Threads take replications in order and merge them in order (sim/threads.h), so
  * the result does not depend on their number. First-year measures come from separate
  * histories (branch 1) that start new and have no warm-up.
  */
@@ -39,9 +39,9 @@
 
 #include "sim/clock.h"
 #include "sim/core/drivers.h"
-#include "sim/core/threads.h"
 #include "sim/crude/tally.h"
 #include "sim/measure/unseen.h"
+#include "sim/threads.h"
 
 #define HISTORY_YEARS     10.0
 #define MAX_EVENTS_EACH   3e5 /* of one history, roughly; it is shortened to fit */

@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "models/analysis/design_study.h"
-#include "sim/core/threads.h"
 #include "sim/study.h"
+#include "sim/threads.h"
 
 static double thread_s(void)
 {

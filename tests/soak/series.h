@@ -32,7 +32,7 @@ struct soak_series {
     struct soak_outcome outcome[SOAK_MAX_RUNS];
 };
 
-/* Calls `play` for items 0 to n - 1, as in sim/core/threads.h. The environment variable
+/* Calls `play` for items 0 to n - 1, as in sim/threads.h. The environment variable
  * JOBS limits the threads. */
 void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
                        void *context, uint64_t n);

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/core/threads.h"
 #include "sim/sim.h"
+#include "sim/threads.h"
 #include "tests/support/kofn.h"
 
 static struct kofn *small(void)

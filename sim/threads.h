@@ -2,7 +2,7 @@
 /*
  * Parallel work with ordered merging. Several threads work on the items first..last-1.
  * Their outcomes are merged one at a time, in item order, so sums are equal to the last
- * bit for any number of threads. Inside sim/ only.
+ * bit for any number of threads.
  */
 #ifndef SIM_THREADS_H
 #define SIM_THREADS_H
@@ -28,6 +28,13 @@ unsigned sim_threads_clamp(unsigned jobs);
 
 /* A good number of places for `jobs` threads. */
 unsigned sim_threads_places(unsigned jobs);
+
+/* Work that has no study, such as a drill, asks here how many threads it may use. Each
+ * thread has its own grant, which is 1 at first. So work that already runs beside other
+ * work starts no further threads, unless it is granted them. sim_threads_grant returns
+ * the earlier grant. */
+unsigned sim_threads_granted(void);
+unsigned sim_threads_grant(unsigned jobs);
 
 /* Works on items first..last-1 with `jobs` threads; the caller is one of them. Returns
  * the first item not done: `last`, or less after should_stop. All items before it are
