@@ -37,6 +37,7 @@
 #include "models/design/syncer.h"
 #include "models/drills/loss_trial.h"
 #include "models/drills/outside_losses.h"
+#include "models/text/activity.h"
 #include "models/workloads/behaviour.h"
 #include "models/workloads/write_time.h"
 #include "sim/check.h"
@@ -431,6 +432,7 @@ struct ha_outcomes ha_outcomes_measure(const struct ha_target *target, uint32_t 
     s.measure[REQUESTS].service = service_of(&s, HA_OUTCOME_SERVICE_PAUSE);
     list_suspects(&s);
     for (uint32_t i = 0; i < N; i++) {
+        ha_activity(i + 1, N, "failovers of %s", target->name);
         play_placement(&s, i);
     }
 #define HA_OUTCOME(name, key, typical, tail, measure, ...)                             \

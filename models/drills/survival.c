@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Plays each loss on the same placements, and counts how often and for how long each
- * service is down. loss_trial.c says what happens on one placement, and
- * outside_losses.c what the same loss does to an external store or a load balancer.
- *
- * A placement is judged after each step of its history, and its worst state counts. The
- * losses of every state are counted, but a later state is drilled only if its losses
- * are worse than all before.
+ * service is down. loss_trial.c says what happens on one placement,
+ * placement_drills.c on all of them, and outside_losses.c what the same loss does to an
+ * external store or a load balancer.
  *
  * The time of a drill grows with the nodes. So on a large host the idle ones are only
  * counted, as in `nines run`. The seeds of such a model mean nothing to other drills.
@@ -19,30 +16,12 @@
 #include "models/design/service_needs.h"
 #include "models/drills/loss_trial.h"
 #include "models/drills/outside_losses.h"
+#include "models/drills/placement_drills.h"
 #include "models/drills/repeats.h"
-#include "models/workloads/service_gates.h"
 #include "sim/memory.h"
 
-#define NO_NODE       HA_NO_PLACE
-#define LARGE_HOST    100 /* nodes */
-#define MANY_PODS     30  /* of one workload */
-#define FEW_HISTORIES 4
-
-/* What a loss does to a service through systems without pods, in every placement. */
-struct counted {
-    bool is_down, stops_syncing;
-    double down_s;
-};
-
-struct study {
-    struct ha_drill drill;
-    const struct ha_survival_request *request;
-    struct ha_survival *out;
-    uint32_t *entity;   /* [loss] its zone or node; NO_NODE: the worst node */
-    double *downtime_s; /* [service][loss][placement] */
-    double *down_s;     /* the same, but 0 where the service stays up */
-    struct counted (*counted)[HA_MOST_SERVICES]; /* [loss][service] */
-};
+#define NO_NODE    HA_NO_PLACE
+#define LARGE_HOST 100 /* nodes */
 
 struct ha_survival_request ha_survival_default(unsigned losses)
 {
@@ -56,7 +35,7 @@ struct ha_survival_request ha_survival_default(unsigned losses)
 
 /* ---- all losses on all placements ---- */
 
-static const char *node_name(const struct study *s, uint32_t node)
+static const char *node_name(const struct ha_loss_study *s, uint32_t node)
 {
     return node == NO_NODE
                ? NULL
@@ -64,37 +43,9 @@ static const char *node_name(const struct study *s, uint32_t node)
                                   s->drill.plan->kube.infra.node_name[node]);
 }
 
-/* Where the placements of a service and loss begin in downtime_s and down_s. */
-static size_t index_of(const struct study *s, uint32_t service, uint32_t loss)
-{
-    return ((size_t)service * s->out->n_losses + loss) * s->request->n_placements;
-}
-
-/* Plays loss k. any_node holds the outcome of "a node", for the drain that follows it
- * in the list of losses. */
-static struct ha_loss_outcome play_pods(const struct study *s,
-                                        const struct ha_trial *start, uint32_t k,
-                                        struct ha_loss_outcome *any_node)
-{
-    const struct ha_survived_loss *loss = &s->out->loss[k];
-
-    if (loss->name != NULL) {
-        return ha_trial_lose(
-            start, loss->kind == HA_LOSE_ZONES ? HA_FM_ZONE_MAJOR : HA_FM_HOST_FAIL,
-            s->entity[k]);
-    }
-    if (k == 0) {
-        *any_node =
-            s->request->skips_node ? start->outcome : ha_trial_lose_any_node(start);
-    }
-    if (loss->kind == HA_LOSE_NODE_IN_DRAIN) {
-        ha_trial_lose_in_drain(start, any_node);
-    }
-    return *any_node;
-}
-
 /* Applies loss k to the outside systems. A node that is named holds none of them. */
-static struct counted count_outside(const struct study *s, uint32_t k, uint32_t service)
+static struct ha_outside_outage count_outside(const struct ha_loss_study *s, uint32_t k,
+                                              uint32_t service)
 {
     const struct ha_target *target = &s->drill.target;
     const enum ha_loss_kind kind = s->out->loss[k].kind;
@@ -102,14 +53,14 @@ static struct counted count_outside(const struct study *s, uint32_t k, uint32_t 
 
     if (s->request->skips_outside ||
         (kind != HA_LOSE_ZONES && s->entity[k] != NO_NODE)) {
-        return (struct counted){.is_down = false};
+        return (struct ha_outside_outage){.is_down = false};
     }
     /* If the node alone is enough, the end of the drain does not end the outage. */
     const bool is_node_alone =
         kind == HA_LOSE_NODE_IN_DRAIN &&
         ha_outside_fault(target, service, HA_LOSE_NODE, 0) != NULL;
 
-    return (struct counted){
+    return (struct ha_outside_outage){
         .is_down = ha_outside_fault(target, service, kind, zones) != NULL,
         .stops_syncing = ha_stops_syncing(target, service, kind, zones),
         .down_s = s->request->for_s >= 0
@@ -118,151 +69,8 @@ static struct counted count_outside(const struct study *s, uint32_t k, uint32_t 
                                           is_node_alone ? HA_LOSE_NODE : kind)};
 }
 
-/* Plays loss k, and adds the outages of the outside systems. */
-static struct ha_loss_outcome play(const struct study *s, const struct ha_trial *start,
-                                   uint32_t k, struct ha_loss_outcome *any_node)
-{
-    struct ha_loss_outcome o = play_pods(s, start, k, any_node);
-
-    for (uint32_t i = 0; i < s->out->n_services; i++) {
-        if (!s->counted[k][i].is_down) {
-            continue;
-        }
-        if (i == s->request->service && o.down_s[i] == 0) {
-            o.steps.n_steps = 0; /* no trace can repeat this outage */
-        }
-        o.down_s[i] = fmax(o.down_s[i], s->counted[k][i].down_s);
-        o.downtime_s[i] = fmax(o.downtime_s[i], s->counted[k][i].down_s);
-    }
-    return o;
-}
-
-/* Keeps the steps of the longest outage so far, with the names of their targets. */
-static void note_steps(const struct study *s, const struct ha_drill_plan *steps,
-                       struct ha_survived_loss *loss)
-{
-    const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
-
-    loss->n_steps = steps->n_steps <= HA_MOST_STEPS ? steps->n_steps : 0;
-    loss->step =
-        sim_arena_calloc(&s->out->arena, loss->n_steps + 1, sizeof(*loss->step));
-    for (uint32_t i = 0; i < loss->n_steps; i++) {
-        const struct ha_drill_step *step = &steps->step[i];
-        const char *const *name = infra->node_name;
-
-        if (step->target.kind != HA_KIND_NODE) {
-            name =
-                step->target.kind == HA_KIND_ZONE ? infra->zone_name : infra->pod_name;
-        }
-        const bool has_target = step->target.kind != HA_KIND_REGION;
-
-        loss->step[i] =
-            sim_arena_printf(&s->out->arena, "%s%s%s@%.0fs",
-                             ha_drill_order_word(step->order).s, has_target ? "=" : "",
-                             has_target ? name[step->target.entity] : "", step->at_s);
-    }
-}
-
-/* Plays the losses of these kinds on one state of placement i. Returns the zones that
- * stop the judged service. */
-static uint32_t play_state(const struct study *s, const struct ha_trial *start,
-                           uint32_t i, unsigned kinds)
-{
-    const uint32_t judged = s->request->service;
-    struct ha_loss_outcome any_node = start->outcome;
-    uint32_t fatal_zones = 0;
-
-    for (uint32_t k = 0; k < s->out->n_losses; k++) {
-        struct ha_survived_loss *loss = &s->out->loss[k];
-
-        if ((kinds & loss->kind) == 0) {
-            continue;
-        }
-        const struct ha_loss_outcome o = play(s, start, k, &any_node);
-
-        for (uint32_t service = 0; service < s->out->n_services; service++) {
-            const size_t at = index_of(s, service, k) + i;
-
-            s->downtime_s[at] = fmax(s->downtime_s[at], o.downtime_s[service]);
-            s->down_s[at] = fmax(s->down_s[at], o.down_s[service]);
-        }
-        loss->service[judged].n_down += o.down_s[judged] > 0;
-        if (loss->step == NULL ||
-            o.downtime_s[judged] > loss->service[judged].longest_s) {
-            loss->service[judged].longest_s = o.downtime_s[judged];
-            loss->longest_seed = start->seed;
-            loss->longest_age = start->age;
-            note_steps(s, &o.steps, loss);
-        }
-        if (loss->kind == HA_LOSE_ZONES && o.down_s[judged] > 0) {
-            fatal_zones |= UINT32_C(1) << s->entity[k];
-        }
-    }
-    return fatal_zones;
-}
-
-/* Returns the kinds of losses that are worse in this state than in those that were
- * seen. The two kinds of node failures go together, because one includes the other. */
-static unsigned find_worse_kinds(const struct study *s, const struct ha_trial *t,
-                                 struct ha_harms seen[3])
-{
-    const struct ha_kube k =
-        ha_kube_view_const(&s->drill.plan->kube, sim_script_run(t->script));
-    unsigned kinds = ha_harms_grow(&seen[0], &k, HA_LOSE_ZONES) ? HA_LOSE_ZONES : 0;
-
-    if (s->request->losses != HA_LOSE_ZONES) {
-        const bool by_node = ha_harms_grow(&seen[1], &k, HA_LOSE_NODE);
-
-        if (ha_harms_grow(&seen[2], &k, HA_LOSE_NODE_IN_DRAIN) || by_node) {
-            kinds |= HA_LOSE_NODE | HA_LOSE_NODE_IN_DRAIN;
-        }
-    }
-    return t->age == 1 ? HA_LOSE_ALL : kinds;
-}
-
-/* The time of a rollout grows with the square of the pods. But if any one of many pods
- * is enough, chance does not gather them all. Only a rule or a lack of room does, and
- * that shows in the first histories. */
-static bool needs_history(const struct study *s, uint32_t placement)
-{
-    const struct ha_design *design = s->drill.plan->design;
-    struct ha_census census = {0};
-    bool does = placement < FEW_HISTORIES;
-
-    for (uint32_t k = 0; k < s->out->n_losses; k++) {
-        does |= s->out->loss[k].service[s->request->service].n_down > 0;
-    }
-    for (uint32_t w = 0; w < design->n_workloads; w++) {
-        does |= design->workload[w]->replicas < MANY_PODS;
-        for (uint32_t pod = 0; pod < design->workload[w]->replicas; pod++) {
-            ha_census_add(&census, w, HA_CENSUS_NO_ZONE, pod == 0);
-        }
-    }
-    return does ||
-           ha_gates_count(s->drill.plan->gates, design, 0, &census).all_down != 0;
-}
-
-static void play_placement(const struct study *s, uint32_t i)
-{
-    struct ha_trial t = ha_trial_begin(&s->drill, s->request, s->request->seed + i, 0);
-    struct ha_harms seen[3] = {0};
-    const uint32_t n_steps = needs_history(s, i) ? HA_HISTORY_STEPS : 1;
-    uint32_t fatal_zones = 0;
-
-    while (t.age < n_steps) {
-        ha_trial_advance(&t);
-        fatal_zones |= play_state(s, &t, i, find_worse_kinds(s, &t, seen));
-        if (fatal_zones != 0 && s->out->shown.fatal_zones == 0) {
-            s->out->shown =
-                (struct ha_placement){t.seed, t.age, .fatal_zones = fatal_zones};
-        }
-    }
-    s->out->n_exposed += fatal_zones != 0;
-    sim_script_free(t.script);
-}
-
 /* Sums up the losses from `first` to before `end`. */
-static struct ha_stops count_stops(const struct study *s, uint32_t service,
+static struct ha_stops count_stops(const struct ha_loss_study *s, uint32_t service,
                                    uint32_t first, uint32_t end)
 {
     const uint32_t each = s->out->n_placements;
@@ -272,8 +80,10 @@ static struct ha_stops count_stops(const struct study *s, uint32_t service,
     for (uint32_t k = first; k < end; k++) {
         double *to = all_s + (size_t)(k - first) * each;
 
-        memcpy(to, s->downtime_s + index_of(s, service, k), each * sizeof(double));
-        memcpy(to + n, s->down_s + index_of(s, service, k), each * sizeof(double));
+        memcpy(to, s->downtime_s + ha_loss_study_index(s, service, k),
+               each * sizeof(double));
+        memcpy(to + n, s->down_s + ha_loss_study_index(s, service, k),
+               each * sizeof(double));
     }
     struct ha_stops stops = ha_stops_count(all_s, all_s + n, n);
 
@@ -284,7 +94,7 @@ static struct ha_stops count_stops(const struct study *s, uint32_t service,
     return stops;
 }
 
-static void sum_up(const struct study *s)
+static void sum_up(const struct ha_loss_study *s)
 {
     struct ha_survival *out = s->out;
     uint32_t first_zone = 0;
@@ -310,7 +120,7 @@ static void sum_up(const struct study *s)
 
 /* ---- the placement that is shown ---- */
 
-static void note_pods(const struct study *s, const struct ha_trial *start,
+static void note_pods(const struct ha_loss_study *s, const struct ha_trial *start,
                       struct ha_placement *shown)
 {
     const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
@@ -332,7 +142,7 @@ static void note_pods(const struct study *s, const struct ha_trial *start,
 }
 
 /* Finds the first workload whose pods in the lost zone or nodes the service needs. */
-static void find_fault(const struct study *s, const struct ha_trial *start,
+static void find_fault(const struct ha_loss_study *s, const struct ha_trial *start,
                        const struct ha_loss_outcome *o, struct ha_shown_loss *shown)
 {
     const struct ha_kube k =
@@ -348,7 +158,7 @@ static void find_fault(const struct study *s, const struct ha_trial *start,
     sim_free(map.site);
 }
 
-static void note_losses(const struct study *s, const struct ha_trial *start,
+static void note_losses(const struct ha_loss_study *s, const struct ha_trial *start,
                         struct ha_placement *shown)
 {
     struct ha_loss_outcome any_node;
@@ -356,7 +166,7 @@ static void note_losses(const struct study *s, const struct ha_trial *start,
     shown->loss =
         sim_arena_calloc(&s->out->arena, s->out->n_losses, sizeof(*shown->loss));
     for (uint32_t k = 0; k < s->out->n_losses; k++) {
-        const struct ha_loss_outcome o = play(s, start, k, &any_node);
+        const struct ha_loss_outcome o = ha_loss_study_play(s, start, k, &any_node);
 
         shown->loss[k] = (struct ha_shown_loss){
             .zone = s->out->loss[k].kind == HA_LOSE_ZONES ? s->entity[k] : UINT32_MAX,
@@ -371,14 +181,14 @@ static void note_losses(const struct study *s, const struct ha_trial *start,
 }
 
 /* out->shown has the first exposed placement, if there is one. */
-static void choose_shown(const struct study *s)
+static void choose_shown(const struct ha_loss_study *s)
 {
     struct ha_placement typical = {.seed = 0};
     struct ha_trial start = ha_trial_begin(&s->drill, s->request, 0, 0);
 
     for (uint32_t k = 0; k < s->out->n_losses; k++) {
         if (s->out->loss[k].kind == HA_LOSE_ZONES &&
-            play(s, &start, k, NULL).down_s[s->request->service] > 0) {
+            ha_loss_study_play(s, &start, k, NULL).down_s[s->request->service] > 0) {
             typical.fatal_zones |= UINT32_C(1) << s->entity[k];
         }
     }
@@ -406,7 +216,7 @@ static void choose_shown(const struct study *s)
 
 /* ---- the list of losses ---- */
 
-static void add_loss(struct study *s, enum ha_loss_kind kind, uint32_t entity)
+static void add_loss(struct ha_loss_study *s, enum ha_loss_kind kind, uint32_t entity)
 {
     const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
     struct sim_arena *arena = &s->out->arena;
@@ -425,7 +235,7 @@ static void add_loss(struct study *s, enum ha_loss_kind kind, uint32_t entity)
     }
 }
 
-static int list_losses(struct study *s, struct sim_err *err)
+static int list_losses(struct ha_loss_study *s, struct sim_err *err)
 {
     const struct ha_survival_request *r = s->request;
     const uint32_t n_zones = s->drill.plan->kube.n_zones;
@@ -458,21 +268,8 @@ static int list_losses(struct study *s, struct sim_err *err)
     return 0;
 }
 
-static bool must_end(const struct study *s)
+static void play_all(struct ha_loss_study *s)
 {
-    const struct ha_survival_request *r = s->request;
-
-    for (uint32_t k = 0; r->ends_at_down && k < s->out->n_losses; k++) {
-        if (s->out->loss[k].service[r->service].n_down > 0) {
-            return true;
-        }
-    }
-    return r->stop != NULL && *r->stop != 0;
-}
-
-static void play_all(struct study *s)
-{
-    const struct ha_survival_request *r = s->request;
     const struct sim_model *model = s->drill.target.model;
     struct ha_survival *out = s->out;
 
@@ -485,13 +282,11 @@ static void play_all(struct study *s)
             s->counted[k][i] = count_outside(s, k, i);
         }
     }
-    const size_t n = index_of(s, out->n_services, 0);
+    const size_t n = ha_loss_study_index(s, out->n_services, 0);
 
     s->downtime_s = sim_arena_calloc(&s->drill.arena, 2 * n, sizeof(double));
     s->down_s = s->downtime_s + n;
-    for (; out->n_placements < r->n_placements && !must_end(s); out->n_placements++) {
-        play_placement(s, out->n_placements);
-    }
+    ha_placements_drill(s);
     sum_up(s);
     choose_shown(s);
 }
@@ -516,7 +311,7 @@ int ha_survival_study(const struct ha_target *target,
                       const struct ha_survival_request *request,
                       struct ha_survival *out, struct sim_err *err)
 {
-    struct study s = {.request = &out->request, .out = out};
+    struct ha_loss_study s = {.request = &out->request, .out = out};
     int rc = may_count_nodes(target, request->only)
                  ? ha_drill_open_zones(&s.drill, target, err)
                  : ha_drill_open(&s.drill, target, err);

@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A placement is judged after each step of its history, and its worst state counts. The
+ * losses of every state are counted, but a later state is drilled only if its losses
+ * are worse than all before.
+ *
+ * Threads play the placements side by side, and only record what happens. The records
+ * are merged in the order of the placements. The first outage of the judged service
+ * bears on later placements, which a thread may have begun without knowing of it. The
+ * merge then drops such a placement, or plays it again. So the result is that of one
+ * thread.
+ */
+#include "models/drills/placement_drills.h"
+
+#include <math.h>
+#include <stdatomic.h>
+
+#include "models/text/activity.h"
+#include "models/workloads/service_gates.h"
+#include "sim/check.h"
+#include "sim/memory.h"
+#include "sim/threads.h"
+
+#define MANY_PODS     30 /* of one workload */
+#define FEW_HISTORIES 4
+
+/* The drill of one loss in one state of a placement. */
+struct drilled {
+    uint32_t loss, age;
+    struct ha_loss_outcome outcome;
+};
+
+/* What happened on one placement. */
+struct record {
+    uint32_t n_steps; /* of its history */
+    uint32_t n_drilled;
+    struct drilled *drilled; /* has room for all losses after all steps */
+};
+
+struct crew {
+    const struct ha_loss_study *s;
+    struct record *record; /* by place */
+    atomic_bool was_down;  /* the judged service, in a placement that is merged */
+};
+
+/* ---- one placement ---- */
+
+static struct ha_loss_outcome play_pods(const struct ha_loss_study *s,
+                                        const struct ha_trial *start, uint32_t k,
+                                        struct ha_loss_outcome *any_node)
+{
+    const struct ha_survived_loss *loss = &s->out->loss[k];
+
+    if (loss->name != NULL) {
+        return ha_trial_lose(
+            start, loss->kind == HA_LOSE_ZONES ? HA_FM_ZONE_MAJOR : HA_FM_HOST_FAIL,
+            s->entity[k]);
+    }
+    if (k == 0) {
+        *any_node =
+            s->request->skips_node ? start->outcome : ha_trial_lose_any_node(start);
+    }
+    if (loss->kind == HA_LOSE_NODE_IN_DRAIN) {
+        ha_trial_lose_in_drain(start, any_node);
+    }
+    return *any_node;
+}
+
+struct ha_loss_outcome ha_loss_study_play(const struct ha_loss_study *s,
+                                          const struct ha_trial *start, uint32_t k,
+                                          struct ha_loss_outcome *any_node)
+{
+    struct ha_loss_outcome o = play_pods(s, start, k, any_node);
+
+    for (uint32_t i = 0; i < s->out->n_services; i++) {
+        if (!s->counted[k][i].is_down) {
+            continue;
+        }
+        if (i == s->request->service && o.down_s[i] == 0) {
+            o.steps.n_steps = 0; /* no trace can repeat this outage */
+        }
+        o.down_s[i] = fmax(o.down_s[i], s->counted[k][i].down_s);
+        o.downtime_s[i] = fmax(o.downtime_s[i], s->counted[k][i].down_s);
+    }
+    return o;
+}
+
+/* Returns the kinds of losses that are worse in this state than in those that were
+ * seen. The two kinds of node failures go together, because one includes the other. */
+static unsigned find_worse_kinds(const struct ha_loss_study *s,
+                                 const struct ha_trial *t, struct ha_harms seen[3])
+{
+    const struct ha_kube k =
+        ha_kube_view_const(&s->drill.plan->kube, sim_script_run(t->script));
+    unsigned kinds = ha_harms_grow(&seen[0], &k, HA_LOSE_ZONES) ? HA_LOSE_ZONES : 0;
+
+    if (s->request->losses != HA_LOSE_ZONES) {
+        const bool by_node = ha_harms_grow(&seen[1], &k, HA_LOSE_NODE);
+
+        if (ha_harms_grow(&seen[2], &k, HA_LOSE_NODE_IN_DRAIN) || by_node) {
+            kinds |= HA_LOSE_NODE | HA_LOSE_NODE_IN_DRAIN;
+        }
+    }
+    return t->age == 1 ? HA_LOSE_ALL : kinds;
+}
+
+/* The time of a rollout grows with the square of the pods. But if any one of many pods
+ * is enough, chance does not gather them all. Only a rule or a lack of room does, and
+ * that shows in the first histories. */
+static uint32_t count_steps(const struct crew *crew, uint64_t placement)
+{
+    const struct ha_world_plan *plan = crew->s->drill.plan;
+    const struct ha_design *design = plan->design;
+    struct ha_census census = {0};
+    bool needs_history = placement < FEW_HISTORIES || crew->was_down;
+
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        needs_history |= design->workload[w]->replicas < MANY_PODS;
+        for (uint32_t pod = 0; pod < design->workload[w]->replicas; pod++) {
+            ha_census_add(&census, w, HA_CENSUS_NO_ZONE, pod == 0);
+        }
+    }
+    if (needs_history ||
+        ha_gates_count(plan->gates, design, 0, &census).all_down != 0) {
+        return HA_HISTORY_STEPS;
+    }
+    return 1;
+}
+
+static void play_placement(void *context, unsigned worker, uint64_t placement,
+                           unsigned place)
+{
+    const struct crew *crew = context;
+    const struct ha_loss_study *s = crew->s;
+    struct record *record = &crew->record[place];
+    struct ha_trial t =
+        ha_trial_begin(&s->drill, s->request, s->request->seed + placement, 0);
+    struct ha_harms seen[3] = {0};
+
+    (void)worker;
+    record->n_steps = count_steps(crew, placement);
+    record->n_drilled = 0;
+    while (t.age < record->n_steps) {
+        ha_trial_advance(&t);
+
+        const unsigned kinds = find_worse_kinds(s, &t, seen);
+        struct ha_loss_outcome any_node = t.outcome;
+
+        for (uint32_t k = 0; k < s->out->n_losses; k++) {
+            if ((kinds & s->out->loss[k].kind) != 0) {
+                record->drilled[record->n_drilled++] =
+                    (struct drilled){k, t.age, ha_loss_study_play(s, &t, k, &any_node)};
+            }
+        }
+    }
+    sim_script_free(t.script);
+}
+
+/* ---- all placements ---- */
+
+/* Keeps the steps of the longest outage so far, with the names of their targets. */
+static void note_steps(const struct ha_loss_study *s, const struct ha_drill_plan *steps,
+                       struct ha_survived_loss *loss)
+{
+    const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
+
+    loss->n_steps = steps->n_steps <= HA_MOST_STEPS ? steps->n_steps : 0;
+    loss->step =
+        sim_arena_calloc(&s->out->arena, loss->n_steps + 1, sizeof(*loss->step));
+    for (uint32_t i = 0; i < loss->n_steps; i++) {
+        const struct ha_drill_step *step = &steps->step[i];
+        const char *const *name = infra->node_name;
+
+        if (step->target.kind != HA_KIND_NODE) {
+            name =
+                step->target.kind == HA_KIND_ZONE ? infra->zone_name : infra->pod_name;
+        }
+        const bool has_target = step->target.kind != HA_KIND_REGION;
+
+        loss->step[i] =
+            sim_arena_printf(&s->out->arena, "%s%s%s@%.0fs",
+                             ha_drill_order_word(step->order).s, has_target ? "=" : "",
+                             has_target ? name[step->target.entity] : "", step->at_s);
+    }
+}
+
+static void merge_drill(const struct ha_loss_study *s, uint64_t placement,
+                        const struct drilled *d)
+{
+    const uint32_t judged = s->request->service;
+    const struct ha_loss_outcome *o = &d->outcome;
+    struct ha_survived_loss *loss = &s->out->loss[d->loss];
+
+    for (uint32_t service = 0; service < s->out->n_services; service++) {
+        const size_t at = ha_loss_study_index(s, service, d->loss) + placement;
+
+        s->downtime_s[at] = fmax(s->downtime_s[at], o->downtime_s[service]);
+        s->down_s[at] = fmax(s->down_s[at], o->down_s[service]);
+    }
+    if (loss->step == NULL || o->downtime_s[judged] > loss->service[judged].longest_s) {
+        loss->service[judged].longest_s = o->downtime_s[judged];
+        loss->longest_seed = s->request->seed + placement;
+        loss->longest_age = d->age;
+        note_steps(s, &o->steps, loss);
+    }
+}
+
+/* The first state in which a zone takes the judged service down is kept to be shown. */
+static void note_fatal_zone(const struct ha_loss_study *s, uint64_t placement,
+                            const struct drilled *d)
+{
+    struct ha_placement *shown = &s->out->shown;
+
+    if (shown->fatal_zones == 0) {
+        shown->seed = s->request->seed + placement;
+        shown->age = d->age;
+    }
+    if (shown->seed == s->request->seed + placement && shown->age == d->age) {
+        shown->fatal_zones |= UINT32_C(1) << s->entity[d->loss];
+    }
+}
+
+static void report(const struct ha_loss_study *s)
+{
+    const struct ha_target *target = s->drill.given;
+    const uint32_t next = s->out->n_placements + 1;
+
+    if (target->name != NULL) {
+        ha_activity(next, s->request->n_placements, "drills of %s", target->name);
+    } else {
+        ha_activity(next, s->request->n_placements, "drills on %u nodes",
+                    target->design.host.n_nodes);
+    }
+}
+
+static void merge_placement(void *context, uint64_t placement, unsigned place)
+{
+    struct crew *crew = context;
+    const struct ha_loss_study *s = crew->s;
+    const struct record *record = &crew->record[place];
+    bool is_exposed = false;
+
+    if (s->request->ends_at_down && crew->was_down) {
+        return;
+    }
+    if (record->n_steps != count_steps(crew, placement)) {
+        play_placement(crew, 0, placement, place);
+    }
+    for (const struct drilled *d = record->drilled;
+         d < record->drilled + record->n_drilled; d++) {
+        const bool is_down = d->outcome.down_s[s->request->service] > 0;
+
+        merge_drill(s, placement, d);
+        if (is_down) {
+            crew->was_down = true;
+        }
+        if (is_down && s->out->loss[d->loss].kind == HA_LOSE_ZONES) {
+            note_fatal_zone(s, placement, d);
+            is_exposed = true;
+        }
+    }
+    SIM_CHECK(s->out->n_placements == placement);
+    s->out->n_placements++;
+    s->out->n_exposed += is_exposed;
+    report(s);
+}
+
+static bool must_end(void *context)
+{
+    const struct crew *crew = context;
+    const struct ha_survival_request *r = crew->s->request;
+
+    return (r->ends_at_down && crew->was_down) || (r->stop != NULL && *r->stop != 0);
+}
+
+void ha_placements_drill(const struct ha_loss_study *s)
+{
+    const uint32_t n = s->request->n_placements;
+    const unsigned jobs = (unsigned)fmin(sim_threads_granted(), n);
+    const unsigned places = sim_threads_places(jobs);
+    const size_t most_drilled = (size_t)HA_HISTORY_STEPS * s->out->n_losses;
+    struct drilled *drilled = sim_alloc(places * most_drilled, sizeof(*drilled));
+    struct crew crew = {s, .record = sim_alloc(places, sizeof(struct record))};
+    const struct sim_work work = {&crew, play_placement, merge_placement, must_end,
+                                  places};
+
+    for (unsigned i = 0; i < places; i++) {
+        crew.record[i].drilled = drilled + i * most_drilled;
+    }
+    report(s);
+    sim_threads_run(&work, jobs, 0, n);
+    sim_free(crew.record);
+    sim_free(drilled);
+}
