@@ -90,7 +90,7 @@ test-san: deps ## the quick tests under address and undefined sanitizers
 	@$(MAKE) --no-print-directory -k VARIANT=san test-unit test-oracle test-cli
 
 # The thread sanitizer cannot run Criterion, so it watches the program itself.
-test-tsan: ## the thread sanitizer on run, sweep and audit
+test-tsan: ## the thread sanitizer on studies, drills, charts and the progress line
 	@$(MAKE) --no-print-directory -j$(JOBS) VARIANT=tsan build/tsan/nines
 	@NINES=build/tsan/nines tests/cli/threads.sh
 

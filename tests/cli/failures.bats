@@ -226,3 +226,12 @@ expect_nothing_left() {
     expect_code 1
     [ -z "$out" ]
 }
+
+@test "an audit that is stopped before its first verdict gives no count" {
+    begin audit configs/reviews/shop.yaml --years 1e9 --method crude -j 1
+    until_simulating
+    kill -TERM $pid
+    expect_end 130
+    out_has "No service has been judged yet."
+    refute grep -E 'takes down|more could not' "$BATS_TEST_TMPDIR/out"
+}

@@ -15,3 +15,17 @@ rm -f "$store"
 echo "threads: sweep clean"
 "$NINES" audit configs/reviews/shop.yaml --years 1 --method crude -j 4 >/dev/null
 echo "threads: audit clean"
+
+# Drills, the rows' quorums, gnuplot and the progress line.
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+"$NINES" compare configs/designs/embedded-etcd.yaml --replicas 3,5 --precision 50% -j 4 \
+    --progress bar --charts "$folder" --report "$folder/report.html" >/dev/null 2>"$folder/errors" ||
+    { cat "$folder/errors"; exit 1; }
+echo "threads: compare clean"
+"$NINES" run tests/data/many-in-one-zone.yaml --years 1 --method crude -j 8 >/dev/null
+echo "threads: drills of many pods clean"
+"$NINES" fleet configs/designs/guide-corrected.yaml -f configs/reviews/fleet-host.yaml \
+    --tenants 10 -j 4 --progress plain --charts "$folder" >/dev/null 2>"$folder/errors" ||
+    { cat "$folder/errors"; exit 1; }
+echo "threads: fleet clean"

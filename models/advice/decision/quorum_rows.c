@@ -3,12 +3,25 @@
  * How often each row of a comparison of sizes loses its quorum.
  *
  * Each row is estimated by itself, from its design and the seed alone. No other row
- * changes its estimate.
+ * changes its estimate. So rows are estimated side by side, because the rounds of one
+ * estimate are too short for many threads.
  *
  * The figure comes after the choice, and cannot change it.
  */
+#include <math.h>
+
 #include "models/advice/decision/decision_internal.h"
 #include "models/analysis/quorum_losses.h"
+#include "models/text/activity.h"
+#include "sim/threads.h"
+
+#define ROW_THREADS 2 /* Even the first rounds of an estimate keep this many busy. */
+
+struct estimates {
+    struct sim_study study; /* of each row */
+    uint32_t n;
+    struct ha_advice_row **row;
+};
 
 static uint32_t size_of(const struct ha_advice_row *row)
 {
@@ -28,6 +41,40 @@ static bool sizes_differ(const struct ha_advice_row *row, uint32_t n)
     return false;
 }
 
+static void estimate_row(void *context, unsigned worker, uint64_t i, unsigned place)
+{
+    const struct estimates *e = context;
+
+    (void)worker;
+    (void)place;
+    e->row[i]->losses = ha_quorum_losses(&e->row[i]->finding, &e->study);
+}
+
+static void report_row(const struct estimates *e, uint32_t i)
+{
+    if (i < e->n) {
+        ha_activity(i + 1, e->n, "quorum of %s", e->row[i]->title);
+    }
+}
+
+static void report_next(void *context, uint64_t i, unsigned place)
+{
+    (void)place;
+    report_row(context, (uint32_t)i + 1);
+}
+
+static void estimate_all(struct estimates *e)
+{
+    const unsigned jobs = sim_threads_clamp(
+        (unsigned)fmin(floor((double)e->study.jobs / ROW_THREADS), e->n));
+    const struct sim_work work = {e, estimate_row, report_next,
+                                  .places = sim_threads_places(jobs)};
+
+    e->study.jobs /= jobs;
+    report_row(e, 0);
+    sim_threads_run(&work, jobs, 0, e->n);
+}
+
 void ha_estimate_quorums(const struct ha_decision *d, struct ha_advice_row *row)
 {
     const struct ha_runner *runner = &d->path.all->runner;
@@ -37,12 +84,16 @@ void ha_estimate_quorums(const struct ha_decision *d, struct ha_advice_row *row)
         d->is_search || d->n_designs < 2 || !sizes_differ(row, n)) {
         return;
     }
+    struct estimates e = {runner->study,
+                          .row = sim_arena_calloc(d->arena, n, sizeof(void *))};
+
     for (uint32_t i = 0; i < n; i++) {
         const bool is_dropped =
             row[i].is_replaced && row[i].written != d->start && i != d->asked;
 
         if (size_of(&row[i]) > 0 && !is_dropped) {
-            row[i].losses = ha_quorum_losses(&row[i].finding, &runner->study);
+            e.row[e.n++] = &row[i];
         }
     }
+    estimate_all(&e);
 }
