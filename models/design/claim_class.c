@@ -12,7 +12,6 @@
 static int no_class(const struct ha_host *host, const struct ha_yaml *node,
                     const char *name, struct sim_err *err)
 {
-    const bool is_listed = host->class_source == HA_CLASSES_LISTED;
     const char *driver = ha_yaml_text(
         ha_yaml_get(host->storage_class[0].object, "provisioner"), "ebs.csi.aws.com");
     struct ha_suggest nearest;
@@ -25,11 +24,8 @@ static int no_class(const struct ha_host *host, const struct ha_yaml *node,
         ha_suggest_offer(&nearest, host->storage_class[i].name);
     }
     ha_suggest_hint(err, &nearest,
-                    is_listed
-                        ? "add this line under storageClasses: in the host file:  "
-                          "- {name: %.60s, provisioner: %.60s}"
-                        : "add this line to the host file:  storageClasses: "
-                          "[{name: %.60s, provisioner: %.60s}]",
+                    "add this line under storageClasses: in the host file:  "
+                    "- {name: %.60s, provisioner: %.60s}",
                     name, driver);
     return code;
 }
@@ -76,7 +72,7 @@ int ha_host_class_of_claim(struct sim_arena *arena, struct ha_host *host,
             return 0;
         }
     }
-    if (host->class_source == HA_CLASSES_ASSUMED) {
+    if (host->class_source != HA_CLASSES_LISTED) {
         *out = name[0] != '\0' ? name : "default";
         if (ha_host_class(host, *out) == NULL) {
             (void)ha_host_assume_class(arena, host, *out);

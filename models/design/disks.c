@@ -69,10 +69,13 @@ const struct ha_disk *ha_disk_find(const char *driver, const struct ha_yaml *par
 }
 
 /* NFS has many provisioners, which all have the word in their names; the file services
- * of the clouds do not. */
+ * of the clouds do not. An SMB share, FSx and Manila may also be one server in one zone,
+ * so they count as NFS. */
 bool ha_driver_is_nfs(const char *driver)
 {
-    return strstr(driver, "nfs") != NULL;
+    return strstr(driver, "nfs") != NULL || strstr(driver, "manila.csi.") != NULL ||
+           ha_is_among(driver,
+                       "smb.csi.k8s.io|fsx.csi.aws.com|fsx.openzfs.csi.aws.com");
 }
 
 /* Volumes that exist without a provisioner say themselves that they are on NFS. The
@@ -146,7 +149,7 @@ const struct ha_disk *ha_disk_of_name(const char *name, const char **driver)
  * networkVolume stand for volumes that the input has (host.c). */
 bool ha_class_is_assumed(const struct ha_host *host, const struct ha_storage_class *c)
 {
-    return host->class_source == HA_CLASSES_ASSUMED && c != host->storage_class &&
+    return host->class_source != HA_CLASSES_LISTED && c != host->storage_class &&
            c->object->place.line <= 0 &&
            !ha_is_among(c->name, "hostPath|networkVolume");
 }

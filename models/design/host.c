@@ -188,9 +188,18 @@ static void read_rules(struct ha_host_reader *r)
 
 /* ---- storage classes ---- */
 
+/* The name of a driver in our tables. Rook puts its namespace before those of Ceph. */
+static const char *plain_driver(const char *name)
+{
+    const char *ceph = strstr(name, ".rbd.csi.ceph.com");
+
+    ceph = ceph != NULL ? ceph : strstr(name, ".cephfs.csi.ceph.com");
+    return ceph != NULL ? ceph + 1 : name;
+}
+
 static bool driver_kind(const char *name, enum ha_provisioner *kind)
 {
-    name = ha_driver_is_nfs(name) ? "nfs.csi.k8s.io" : name;
+    name = ha_driver_is_nfs(name) ? "nfs.csi.k8s.io" : plain_driver(name);
     for (size_t i = 0; i < sizeof(drivers) / sizeof(drivers[0]); i++) {
         if (strcmp(drivers[i].name, name) == 0) {
             *kind = drivers[i].kind;
@@ -235,8 +244,8 @@ bool ha_storage_is_zonal(enum ha_provisioner provisioner)
            provisioner == HA_STORAGE_AZURE_DISK || provisioner == HA_STORAGE_LOCAL;
 }
 
-/* An unknown driver is taken as that of the provider, unless it looks like a typing
- * error. */
+/* An unknown driver is taken as that of the provider. Only in a host file, which
+ * people type, is a name refused that resembles a known one. */
 static int unknown_driver(struct ha_host_reader *r, const struct ha_yaml *class,
                           const char *name, struct ha_storage_class *out)
 {
@@ -248,7 +257,7 @@ static int unknown_driver(struct ha_host_reader *r, const struct ha_yaml *class,
     for (size_t i = 0; i < sizeof(drivers) / sizeof(drivers[0]); i++) {
         ha_suggest_offer(&nearest, drivers[i].name);
     }
-    if (nearest.best == NULL) {
+    if (nearest.best == NULL || out->object != NULL) {
         out->is_guessed = true;
         (void)driver_kind(r->provider->provisioner, &out->provisioner);
         return 0;
@@ -288,7 +297,7 @@ static int read_kind(struct ha_host_reader *r, const struct ha_yaml *class,
         is_zone_redundant(parameters)) {
         out->provisioner = HA_STORAGE_REGIONAL;
     }
-    out->disk = ha_disk_find(driver, parameters);
+    out->disk = ha_disk_find(plain_driver(driver), parameters);
     out->overrides = ha_yaml_get(class, "overrides");
     return 0;
 }

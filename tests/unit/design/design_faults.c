@@ -123,8 +123,6 @@ Test(design_faults, kinds_of_documents, .fini = done)
         {"kind: Node\nmetadata: {}\n", "needs metadata.name", "", 1, 1},
         {"kind: Node\nmetadata: {name: x}\n", "no status.allocatable",
          "kubectl get nodes -o yaml", 1, 1},
-        {"kind: StorageClass\nprovisioner: rancher.io/local-pat\nmetadata: {name: x}\n",
-         "unknown volume driver", "rancher.io/local-path", 2, 14},
     };
 
     EXPECT_ALL(rows);
@@ -303,10 +301,8 @@ Test(design_faults, rules_of_hosts, .fini = done)
          "both default", "", 2, 44},
         {HOST "storageClasses: [{name: x}, {name: y}]\n", "names no storage class",
          "storageClass: x", 0, 0},
-        {HOST "---\n" CLAIM "gp4}}}}\n", "no storage class \"gp4\"",
-         "did you mean \"gp3\"", 3, 72},
-        {HOST "---\n" CLAIM "slow}}}}\n", "no storage class \"slow\"",
-         "storageClasses: [{name: slow, provisioner: ebs.csi.aws.com}]", 3, 72},
+        {HOST "storageClasses: [{name: gp3}]\n---\n" CLAIM "gp4}}}}\n",
+         "no storage class \"gp4\"", "did you mean \"gp3\"", 4, 72},
         {HOST "storageClasses: [{name: x, provisioner: efs.csi.aws.com}]\n---\n" CLAIM
               "slow}}}}\n",
          "no storage class \"slow\"", "  - {name: slow, provisioner: efs.csi.aws.com}",
