@@ -8,6 +8,7 @@
 #include "cli/commands/fix_files.h"
 #include "cli/commands/sweep_stores.h"
 #include "cli/commands/write_slides.h"
+#include "cli/console/cluster_flags.h"
 #include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
@@ -77,6 +78,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "top", CLI_OPT_UINT, &a->n_top, "N", NULL,
          "show and sharpen the N leading services, and try their steps (default 10)"},
         CLI_ROWS_FIX(&a->fix, "print a diff of your files with the leading fixes"),
+        CLI_ROWS_CLUSTER(&a->input.cluster),
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Requirements"},
         {0, "slo", CLI_OPT_TEXT, &q->slo_text, "PERCENT[/PERIOD]", NULL,
          "availability target of each service; decides the exit code"},
@@ -103,7 +105,11 @@ static int parse(int argc, char **argv, struct asked *a)
         }
     }
     cli_list_release(&words);
-    return code;
+    if (code != CLI_PARSED) {
+        return code;
+    }
+    cli_cluster_join(&a->input, &a->words, true);
+    return cli_cluster_settle(&a->input, &a->words, argv);
 }
 
 /* As in `compare`, a revision also has the name of its file. */

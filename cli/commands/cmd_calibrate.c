@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "cli/commands/commands.h"
+#include "cli/console/cluster_flags.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
 #include "cli/console/reading_text.h"
@@ -176,6 +177,7 @@ int cmd_calibrate(int argc, char **argv)
          "design and host: gives the numbers of nodes, zones, pods; repeatable"},
         {0, "catalog", CLI_OPT_TEXT, &a.input.catalog, "NAME", NULL,
          "failure data: aws, gcp, azure, on-prem, homelab"},
+        CLI_ROWS_CLUSTER(&a.input.cluster),
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "How to read the list"},
         {0, "cause", CLI_OPT_LIST, &a.causes, "[TEXT=]CAUSE", NULL,
          "the cause of all rows, or of those whose cause is TEXT; repeatable"},
@@ -194,6 +196,9 @@ int cmd_calibrate(int argc, char **argv)
         CLI_ROWS_END};
     int code = cli_parse(&usage, rows, argc, argv, &a.words);
 
+    if (code == CLI_PARSED) {
+        code = cli_cluster_settle(&a.input, &(struct cli_list){0}, argv);
+    }
     if (code == CLI_PARSED) {
         code = check_and_calibrate(&a);
     }

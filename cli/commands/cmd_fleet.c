@@ -6,6 +6,7 @@
 #include "cli/commands/capacity_question.h"
 #include "cli/commands/commands.h"
 #include "cli/commands/write_slides.h"
+#include "cli/console/cluster_flags.h"
 #include "cli/console/designs.h"
 #include "cli/console/effort.h"
 #include "cli/console/error.h"
@@ -21,11 +22,12 @@
 
 static const struct cli_usage usage = {
     .name = "fleet",
-    .synopsis = "nines fleet FILE [FILE]... [-f FILE]... [flags]",
+    .synopsis = "nines fleet [FILE]... [-f FILE]... [flags]",
     .about =
         "How many nodes a cluster needs to tolerate a zone outage, and by when: for\n"
         "many virtual clusters or, without a design, for its own load.",
     .examples =
+        "  " CLI_FLEET_IN_ONE_LINE "\n"
         "  nines fleet vcluster.yaml -f host.yaml --tenants 12\n"
         "  nines fleet vcluster.yaml -f host.yaml --tenants 30 --growth 8%/month\n"
         "  nines fleet vcluster.yaml -f host.yaml --tenants 12 --vary zones=3,2\n"
@@ -33,7 +35,7 @@ static const struct cli_usage usage = {
         "  nines fleet vcluster.yaml --tenants 20 --workload cpu=2,memory=4Gi\n"
         "  nines fleet vcluster.yaml --tenants 20 --node-sizes c6i.2xlarge,16x64Gi\n"
         "  nines fleet a.yaml c.yaml -f host.yaml --tenants 5+20\n"
-        "  nines fleet nodes.yaml --set host.usage=60%",
+        "  nines fleet nodes.yaml --usage 60%",
     .after =
         "Exit codes: 0 enough headroom; 1 could not finish; 2 wrong usage or design;\n"
         "3 in any row or month, pods do not fit, or a node failure or zone outage "
@@ -65,8 +67,8 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "replicas", CLI_OPT_TEXT, &a->replicas, "[NAME=]3,5,7", NULL,
          "a row for each of these numbers of replicas, as in compare"},
         {0, "vary", CLI_OPT_LIST, &a->vary, "NAME=VALUES", NULL,
-         "a row for each value, as in sweep: zones=3,2, nodes=4,3, maxNodes=4,5, "
-         "spot=0%,50%, replicas=3,5; repeatable"},
+         "a row for each value, as in sweep: zones=3,2, nodes=4,3 (in each zone), "
+         "maxNodes=4,5, spot=0%,50%, replicas=3,5; repeatable"},
         CLI_ROWS_SIMULATION(&a->effort),
         CLI_ROWS_OUTPUTS(&a->outputs, &cli_fleet_view, &a->talk),
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
@@ -74,8 +76,20 @@ static int parse(int argc, char **argv, struct asked *a)
          "headroom after a failure"},
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
+    struct cli_designs *designs = &a->designs;
+    struct sim_err err;
+    int code = cli_parse(&usage, rows, argc, argv, &designs->words);
 
-    return cli_parse(&usage, rows, argc, argv, &a->designs.words);
+    if (code == CLI_PARSED) {
+        cli_cluster_join(&designs->input, &designs->words, false);
+        code = cli_cluster_settle(&designs->input, &designs->words, argv);
+    }
+    if (code == CLI_PARSED && designs->words.n + designs->input.files.n == 0) {
+        sim_err_set(&err, SIM_ERR_USAGE, "no cluster: describe it, or name its files");
+        sim_err_hint(&err, "%s", CLI_FLEET_IN_ONE_LINE);
+        code = cli_fail(&err);
+    }
+    return code;
 }
 
 /* Without --tenants, the files say how many there are. */
@@ -103,8 +117,8 @@ static int read_tenants(struct asked *a, const struct ha_comparison *c,
     }
     sim_err_set(err, SIM_ERR_USAGE, "how many %ss?", design->nouns.tenant);
     if (c->n_targets > 1) {
-        sim_err_hint(err, "each FILE is a design: --tenants 5+20. Join the files of "
-                          "one cluster with -f: nodes.json -f pods.json");
+        sim_err_hint(err, "each FILE is a design: --tenants 5+20. Write -f before the "
+                          "files that all designs share");
     } else {
         sim_err_hint(
             err, "%s%s",

@@ -3,10 +3,12 @@
 #include <stdio.h>
 
 #include "cli/commands/commands.h"
+#include "cli/console/cluster_flags.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
 #include "models/readers/import.h"
 #include "models/readers/known_kinds.h"
+#include "models/text/source_line.h"
 
 static const struct cli_usage usage = {
     .name = "import",
@@ -14,10 +16,11 @@ static const struct cli_usage usage = {
     .about =
         "Writes a file that describes a cluster, from its objects or from the file "
         "of eksctl,\ntalhelper, k0sctl, kubespray or Cluster API. Comments name each "
-        "assumption.\nWithout FILE it reads standard input.",
+        "assumption.\nWithout FILE or --nodes it reads standard input.",
     .examples =
         "  kubectl get nodes,pods,sc,pdb -A -o yaml | nines import > host.yaml\n"
         "  nines import nodes.yaml pods.yaml > host.yaml\n"
+        "  nines import " HA_CLUSTER_FLAGS " > host.yaml\n"
         "  nines import talconfig.yaml > control-plane.yaml\n"
         "  nines import talconfig.yaml --host > workers.yaml",
     .after = "Exit codes: 0 written; 1 could not finish; 2 wrong usage or input.",
@@ -46,6 +49,27 @@ static int import(const struct cli_input *input, bool is_host, struct sim_arena 
     return code != 0 ? code : ha_import(&layers, is_host, input->release, stdout, err);
 }
 
+/* Prints the host that the flags describe. A file has its own nodes and catalogue. */
+static int import_flags(struct cli_input *input, char **argv)
+{
+    const bool has_files = input->files.n > 0;
+    const int code =
+        has_files ? CLI_PARSED : cli_cluster_settle(input, &input->files, argv);
+    const char *text = ha_source_line(HA_FLAGS_NAME, 1);
+    struct sim_err err;
+
+    if (code == CLI_PARSED && text == NULL) {
+        sim_err_set(&err, SIM_ERR_USAGE,
+                    "import reads either files, or flags that describe the nodes");
+        sim_err_hint(&err, "%s", "nines import " HA_CLUSTER_FLAGS);
+        return cli_fail(&err);
+    }
+    if (code == CLI_PARSED) {
+        printf("# Made by nines import.\n%s", text);
+    }
+    return code == CLI_PARSED ? CLI_EXIT_DONE : code;
+}
+
 int cmd_import(int argc, char **argv)
 {
     struct cli_talk talk = {0};
@@ -59,11 +83,18 @@ int cmd_import(int argc, char **argv)
          "which cluster to read, if the files hold several"},
         {0, "release", CLI_OPT_TEXT, &input.release, "NAME", NULL,
          "the vCluster whose pods are no usage (default: the only one)"},
+        CLI_ROWS_CLUSTER(&input.cluster),
+        {0, "catalog", CLI_OPT_TEXT, &input.catalog, "NAME", NULL,
+         "their failure data: aws, gcp, azure, on-prem, homelab"},
         CLI_ROWS_TALK(&talk),
         CLI_ROWS_END};
     int code = cli_parse(&usage, rows, argc, argv, &input.files);
+    const struct cli_cluster *c = &input.cluster;
 
-    if (code == CLI_PARSED) {
+    if (code == CLI_PARSED &&
+        (c->nodes || c->type || c->zones || c->usage || input.catalog)) {
+        code = import_flags(&input, argv);
+    } else if (code == CLI_PARSED) {
         struct sim_arena arena;
         struct sim_err err;
 
@@ -72,6 +103,6 @@ int cmd_import(int argc, char **argv)
             import(&input, is_host, &arena, &err) == 0 ? CLI_EXIT_DONE : cli_fail(&err);
         sim_arena_clear(&arena);
     }
-    cli_list_release(&input.files);
+    cli_input_release(&input);
     return code;
 }

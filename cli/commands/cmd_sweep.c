@@ -7,6 +7,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/commands/write_slides.h"
+#include "cli/console/cluster_flags.h"
 #include "cli/console/designs.h"
 #include "cli/commands/sweep_stores.h"
 #include "cli/console/error.h"
@@ -94,13 +95,10 @@ static int parse(int argc, char **argv, struct asked *a)
                          words.item[i]);
         }
     }
-    for (uint32_t i = 0; i < a->input.files.n; i++) {
-        cli_list_add(&files, a->input.files.item[i]);
-    }
+    cli_list_prepend(&a->input.files, &files);
     cli_list_release(&words);
-    cli_list_release(&a->input.files);
-    a->input.files = files;
-    return code;
+    cli_list_release(&files);
+    return code == CLI_PARSED ? cli_cluster_settle(&a->input, &files, argv) : code;
 }
 
 static int check(struct asked *a, struct sim_err *err)

@@ -4,6 +4,7 @@
 
 #include "cli/commands/capacity_question.h"
 #include "cli/commands/cmd_audit.h"
+#include "cli/console/cluster_flags.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
 #include "models/advice/words/decision_summary.h"
@@ -220,6 +221,11 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
     struct sim_err err;
     int code = cli_parse(usage, rows, a->argc, a->argv, &a->designs.words);
 
+    if (code == CLI_PARSED) {
+        cli_cluster_join(&a->designs.input, &a->designs.words,
+                         a->designs.replicas == NULL && a->designs.regions == NULL);
+        code = cli_cluster_settle(&a->designs.input, &a->designs.words, a->argv);
+    }
     sim_arena_init(&arena);
     a->designs.input.service = a->effort.service;
     if (code == CLI_PARSED &&

@@ -5,9 +5,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/console/cluster_flags.h"
 #include "models/text/printable.h"
 #include "models/text/shipped.h"
 #include "models/text/shown_values.h"
+#include "models/text/source_line.h"
 
 void cli_put_word(FILE *out, const char *word)
 {
@@ -107,7 +109,11 @@ static bool is_replaced(const struct ha_design_request *design, uint32_t at)
 void cli_put_design(FILE *out, const struct ha_design_request *design)
 {
     for (uint32_t i = 0; i < design->n_files; i++) {
-        put_flag(out, "-f", design->file[i]);
+        if (strcmp(design->file[i], HA_FLAGS_NAME) == 0) {
+            cli_put_cluster(out);
+        } else {
+            put_flag(out, "-f", design->file[i]);
+        }
     }
     for (uint32_t i = 0; i < design->n_sets; i++) {
         if (!is_replaced(design, i)) {

@@ -18,6 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/console/cluster_flags.h"
 #include "cli/console/color.h"
 #include "cli/console/command_line.h"
 #include "cli/console/error.h"
@@ -26,7 +27,7 @@
 #include "models/text/units.h"
 #include "sim/check.h"
 
-#define MAX_ROWS  64
+#define MAX_ROWS  80
 #define MAX_NAMES (2 * MAX_ROWS + 2)
 #define NEGATED   0x1000 /* added to a row's index for --no-x */
 #define BASE      0x100  /* above every short option */
@@ -44,6 +45,15 @@ void cli_list_add(struct cli_list *list, const char *word)
     list->item = bigger;
     list->item[list->n] = word;
     list->n++;
+}
+
+void cli_list_prepend(struct cli_list *list, const struct cli_list *first)
+{
+    for (uint32_t i = first->n; i-- > 0;) {
+        cli_list_add(list, NULL);
+        memmove(list->item + 1, list->item, (list->n - 1) * sizeof(*list->item));
+        list->item[0] = first->item[i];
+    }
 }
 
 void cli_list_release(struct cli_list *list)
@@ -444,16 +454,12 @@ int cli_parse_design(const struct cli_usage *usage, const struct cli_option *row
             input->service = *(const char **)row->target;
         }
     }
-    if (code == CLI_PARSED && words.n > 1) {
-        code = refuse_designs(usage, &words);
-    } else if (code == CLI_PARSED && words.n == 1) {
-        for (uint32_t i = 0; i < input->files.n; i++) {
-            cli_list_add(&words, input->files.item[i]);
-        }
-        cli_list_release(&input->files);
-        input->files = words;
-        return code;
+    if (code == CLI_PARSED) {
+        cli_cluster_join(input, &words, false);
+        code = words.n > 1 ? refuse_designs(usage, &words)
+                           : cli_cluster_settle(input, &words, argv);
     }
+    cli_list_prepend(&input->files, &words);
     cli_list_release(&words);
     return code;
 }

@@ -87,8 +87,14 @@ struct cli_replicas {
  * `text` if that names no workload. */
 const char *cli_replicas_read_name(struct cli_replicas *replicas, const char *text);
 
+/* A host cluster without a file (cluster_flags.h). Each flag is as typed, or NULL. */
+struct cli_cluster {
+    const char *nodes, *type, *zones, *usage;
+};
+
 /* Options of every command that reads a design. */
 struct cli_input {
+    struct cli_cluster cluster;
     struct cli_list files;
     struct cli_list sets;
     const char *catalog;
@@ -103,7 +109,19 @@ struct cli_input {
 };
 
 /* clang-format off */
+#define CLI_ROWS_CLUSTER(c)                                                            \
+    {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "A host cluster without a file"},     \
+    {0, "nodes", CLI_OPT_TEXT, &(c)->nodes, "N", NULL,                                 \
+     "number of nodes in all zones together"},                                         \
+    {0, "node-type", CLI_OPT_TEXT, &(c)->type, "TYPE", NULL,                           \
+     "their type: m6i.2xlarge, 8x32Gi, or with a price 8x32Gi=0.38/h"},                \
+    {0, "zones", CLI_OPT_TEXT, &(c)->zones, "N", NULL,                                 \
+     "number of zones over which they are spread (default 3)"},                        \
+    {0, "usage", CLI_OPT_TEXT, &(c)->usage, "PERCENT", NULL,                           \
+     "share of CPU and memory that pods request; also beside a file"}
+
 #define CLI_ROWS_INPUT(in)                                                             \
+    CLI_ROWS_CLUSTER(&(in)->cluster),                                                  \
     {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Design"},                            \
     {'f', "file", CLI_OPT_LIST, &(in)->files, "FILE", NULL,                            \
      "design, host or overlay; repeatable, later files win; - is stdin"},              \
@@ -158,7 +176,7 @@ int cli_parse(const struct cli_usage *usage, const struct cli_option *rows, int 
               char **argv, struct cli_list *words);
 
 /* cli_parse for a command that reads one design: its file may stand without -f, and the
- * files of -f are added to it. */
+ * files of -f are added to it. So is the cluster of the other arguments and flags. */
 int cli_parse_design(const struct cli_usage *usage, const struct cli_option *rows,
                      int argc, char **argv, struct cli_input *input);
 
@@ -181,6 +199,9 @@ void cli_describe(const char *name, int (*command)(int argc, char **argv),
 
 /* Appends a word to a list (the pointer, not a copy). */
 void cli_list_add(struct cli_list *list, const char *word);
+
+/* Puts the words of `first` before those of a list. */
+void cli_list_prepend(struct cli_list *list, const struct cli_list *first);
 
 /* Frees the array of a list (not its words) and empties it. */
 void cli_list_release(struct cli_list *list);

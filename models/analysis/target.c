@@ -21,6 +21,7 @@
 #include "models/design/fingerprint.h"
 #include "models/fleet/fleet_load.h"
 #include "models/lint/ignore.h"
+#include "models/readers/host_notes.h"
 #include "models/readers/known_kinds.h"
 #include "models/text/file.h"
 #include "models/text/assets.h"
@@ -169,10 +170,14 @@ static void note_host(struct ha_target *target)
             ha_yaml_at(host->node->object, "status." HA_HELD_BY_DAEMONS) != NULL;
         const uint32_t n_zones =
             host->n_nodes < host->n_zones ? host->n_nodes : host->n_zones;
+        const char *where = ha_host_assumed_zones(d) > 1 /* they have their own note */
+                                ? ""
+                                : sim_arena_printf(&target->arena, " in %u zone%s",
+                                                   n_zones, n_zones == 1 ? "" : "s");
 
-        NOTE(ha_assumed(HA_MAJOR, "%u %sempty node%s in %u zone%s", host->n_nodes,
+        NOTE(ha_assumed(HA_MAJOR, "%u %sempty node%s%s", host->n_nodes,
                         has_daemons ? "otherwise " : "", host->n_nodes == 1 ? "" : "s",
-                        n_zones, n_zones == 1 ? "" : "s"),
+                        where),
              "the host's nodes are taken as empty: add --set host.usage=60%% if other "
              "pods use them");
     }
@@ -239,11 +244,18 @@ static void note_storage(struct ha_target *target)
             NOTE(ha_assumed(HA_MINOR, "%s is a zonal SSD", class->name),
                  "storage class \"%s\" is taken as a zonal SSD", class->name);
         }
-        if (class->is_guessed) {
-            NOTE(ha_assumed(HA_MINOR, "%s is an SSD of the provider", class->name),
-                 "storage class \"%s\" has an unknown driver and is taken as an SSD of "
-                 "the provider",
-                 class->name);
+        bool is_used = false;
+
+        for (uint32_t k = 0; k < target->design.n_workloads; k++) {
+            const struct ha_workload *w = target->design.workload[k];
+
+            is_used |= w->has_volume && ha_host_class(host, w->storage_class) == class;
+        }
+        if (class->is_guessed && is_used) {
+            NOTE(ha_assumed(HA_DECISIVE, "%s is an SSD of the provider", class->name),
+                 "storage class \"%s\" has the unknown driver %s, and is taken as an "
+                 "SSD of the provider",
+                 class->name, ha_yaml_text_at(class->object, "provisioner"));
         }
     }
 }

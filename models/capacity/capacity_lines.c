@@ -201,8 +201,10 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
     }
     if (d->focus->c->is_load_unknown) {
         add_both(d, HA_IN_HEAD, NULL,
-                 "Give the load with -f pods.json (from kubectl get pods -A -o json), "
-                 "or as in --set host.usage=60%.");
+                 ha_yaml_count(d->focus->variant->target->design.host.listed_nodes) > 0
+                     ? "Give the load with -f pods.json (from kubectl get pods -A -o "
+                       "json), or as in --usage 60%."
+                     : "Give the share that pods request, as in --usage 60%.");
     }
     /* The headline of a single row that passes says this itself. */
     for (uint32_t i = 0; i < d->n && (d->n > 1 || !d->headline.is_good); i++) {

@@ -9,6 +9,7 @@
  * The recursion is bounded by the table and not by the input: only ITEMS and GROUP are
  * entered, and unknown paths are refused at once. Its depth is at most three.
  */
+#include "models/design/type_sizes.h"
 #include "models/design/fields.h"
 
 #include <stdio.h>
@@ -456,7 +457,7 @@ const struct ha_yaml *ha_host_complete(struct sim_arena *arena,
     size_t n;
     const struct ha_field *table = ha_host_fields(&n);
 
-    return complete(arena, table, n, tree, "");
+    return complete(arena, table, n, ha_with_type_sizes(arena, tree), "");
 }
 
 const struct ha_yaml *ha_control_plane_complete(struct sim_arena *arena,

@@ -21,6 +21,7 @@
 #include "models/design/node_duties.h"
 #include "models/design/node_edit.h"
 #include "models/readers/apps/app_objects.h"
+#include "models/text/source_line.h"
 
 #define ETCD_KEYS "controlPlane.backingStore.etcd.deploy"
 /* Microsoft Learn, "Add an Azure Spot node pool to an AKS cluster" */
@@ -217,6 +218,39 @@ static void warn_of_counts(struct ha_design *design)
     }
 }
 
+/* Flags without --zones name some in their pools, to spread the nodes unevenly. */
+uint32_t ha_host_assumed_zones(const struct ha_design *d)
+{
+    const struct ha_yaml *pools = ha_yaml_get(d->host_values, "nodePools");
+    uint32_t n_named = 0;
+
+    if (ha_yaml_count(pools) == 0 || d->host.file == NULL || d->host.is_default ||
+        ha_yaml_get(d->host_values, "zones") != NULL ||
+        ha_yaml_get(d->host_values, "nodes") != NULL) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < pools->n; i++) {
+        n_named += ha_yaml_count(ha_yaml_get(pools->item[i], "zones"));
+    }
+    if (n_named == 0) {
+        return 3; /* as `zones` in host_fields.def */
+    }
+    return pools->place.file != NULL && strcmp(pools->place.file, HA_FLAGS_NAME) == 0
+               ? n_named
+               : 0;
+}
+
+static void note_zones(struct ha_design *design)
+{
+    const uint32_t n = ha_host_assumed_zones(design);
+
+    if (n > 1) {
+        ha_design_note_as(
+            design, ha_assumed(HA_DECISIVE, "today's nodes are in %u zones", n),
+            "no zones are given, so today's nodes are assumed to be in %u zones", n);
+    }
+}
+
 static bool has_assumed_daemonsets(const struct ha_host_node *node)
 {
     return ha_yaml_at(node->object, "status." HA_HELD_BY_DAEMONS) != NULL;
@@ -253,6 +287,7 @@ int ha_host_add_notes(struct ha_design *design, struct sim_err *err)
             "aws-node and kube-proxy are assumed to take 2 pod slots and 150m CPU of "
             "each node; CoreDNS and other add-ons count only if you set host.usage");
     }
+    note_zones(design);
     note_spot_taint(design);
     if (design->pods != NULL && design->pods->has_placeholders) {
         ha_design_note_as(design, ha_assumed(HA_DECISIVE, "pause pods are spare room"),

@@ -9,6 +9,10 @@
 const struct ha_yaml *ha_host_pod_specs(const struct ha_layers *layers,
                                         const struct ha_design *design);
 
+/* The number of zones, if the host has pools and nobody has said in which zones;
+ * else 0. */
+uint32_t ha_host_assumed_zones(const struct ha_design *design);
+
 /* Adds the notes and warnings about a host that has been read. Errors: SIM_ERR_INPUT
  * for a host whose pods all run on Fargate. */
 int ha_host_add_notes(struct ha_design *design, struct sim_err *err);

@@ -5,10 +5,13 @@
 
 #include "models/text/yaml.h"
 
-/* Advice for a file that describes the nodes of a cluster. */
+/* Advice for a file that describes the nodes of a cluster. It has a per cent sign, so
+ * it is no format for printf. */
+#define HA_CLUSTER_FLAGS "--nodes 12 --node-type m6i.2xlarge --zones 3 --usage 55%"
+#define HA_GIVE_FLAGS    "in place of the file, write " HA_CLUSTER_FLAGS
 #define HA_GIVE_NODES                                                                  \
-    "for a running cluster: kubectl get nodes -o yaml | nines import > host.yaml; "    \
-    "for a planned one, write a kind: Host (nines explain host)"
+    HA_GIVE_FLAGS "; or, for a running cluster: kubectl get nodes -o yaml | nines "    \
+                  "import > host.yaml"
 
 /* Advice for a file that describes a control plane on its own machines. */
 #define HA_GIVE_CONTROL_PLANE(distribution)                                            \

@@ -13,22 +13,31 @@
 #include "models/text/source_line.h"
 #include "models/text/yaml_file.h"
 
-#define GIVE_YAML "add -o yaml: kubectl get nodes -o yaml"
+#define GIVE_YAML HA_GIVE_FLAGS "; or add -o yaml: kubectl get nodes -o yaml"
 #define GIVE_TERRAFORM                                                                 \
-    "give the file with the values of its helm_release; or, " HA_GIVE_NODES
+    HA_GIVE_NODES ". For a helm_release, give the file with its values"
+#define BOM           "\xef\xbb\xbf" /* the byte order mark */
 #define GIVE_RENDERED "render it first: helm template NAME FOLDER | nines run -f -"
 
 /* A line that starts with `start` and contains `part`. */
 static const struct {
     const char *start, *part, *what, *advice;
 } texts[] = {
+    {"```", "", "a code fence of Markdown", "delete each line that begins with ```"},
+    {"~~~", "", "a code fence of Markdown", "delete each line that begins with ~~~"},
     {"NAME ", " ROLES ", "a table of nodes", GIVE_YAML},
+    {"NAME ", " CPU(cores) ", "the output of kubectl top", HA_GIVE_NODES},
+    {"NODE ", " CPU REQUESTS ", "the output of kube-capacity", HA_GIVE_NODES},
     {"NAME ", " AGE", "a table of kubectl", "add -o yaml to kubectl get"},
     {"NAMESPACE ", " AGE", "a table of kubectl", "add -o yaml to kubectl get"},
-    {"Roles: ", "", "the output of kubectl describe", "use kubectl get nodes -o yaml"},
+    {"Roles: ", "", "the output of kubectl describe", HA_GIVE_NODES},
+    {"Allocated resources:", "", "the output of kubectl describe", HA_GIVE_NODES},
     {"resource \"", "{", "Terraform", GIVE_TERRAFORM},
     {"module \"", "{", "Terraform", GIVE_TERRAFORM},
     {"variable \"", "{", "Terraform", GIVE_TERRAFORM},
+    {"instance_type", " = ", "Terraform", GIVE_TERRAFORM},
+    {"machine_type", " = ", "Terraform", GIVE_TERRAFORM},
+    {"vm_size", " = ", "Terraform", GIVE_TERRAFORM},
     {"terraform {", "", "Terraform", GIVE_TERRAFORM},
     {"", "{{ .", "a template with {{ }}", GIVE_RENDERED},
     {"", "{{.", "a template with {{ }}", GIVE_RENDERED},
@@ -82,13 +91,16 @@ static bool is_bare(const struct lines *in, const char *part, int fault_line)
 static int refuse_text(struct lines in, int fault_line, struct sim_err *err)
 {
     while (next_line(&in)) {
+        /* Any other indented line may be a part of a string in a valid map. */
+        const bool may_start =
+            in.place.column == 1 || fault_line == 0 || in.place.line == fault_line;
+
         for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
             const size_t n = strlen(texts[i].start);
-            const bool is_found = n == 0
-                                      ? is_bare(&in, texts[i].part, fault_line)
-                                      : in.place.column == 1 &&
-                                            strncmp(in.text, texts[i].start, n) == 0 &&
-                                            strstr(in.text, texts[i].part) != NULL;
+            const bool is_found =
+                n == 0 ? is_bare(&in, texts[i].part, fault_line)
+                       : may_start && strncmp(in.text, texts[i].start, n) == 0 &&
+                             strstr(in.text, texts[i].part) != NULL;
 
             if (is_found) {
                 const int code = ha_origin_error(
@@ -97,6 +109,42 @@ static int refuse_text(struct lines in, int fault_line, struct sim_err *err)
                 sim_err_hint(err, "%s", texts[i].advice);
                 return code;
             }
+        }
+    }
+    return 0;
+}
+
+/* Returns the comment of a line of JSON, in the style of C; or NULL. */
+static const char *comment_in(const char *line)
+{
+    bool is_quoted = false;
+
+    for (const char *at = line; *at != '\0'; at++) {
+        if (!is_quoted && at[0] == '/' && (at[1] == '/' || at[1] == '*') &&
+            (at == line || at[-1] != ':')) { /* YAML needs no quotes around a URL */
+            return at;
+        }
+        is_quoted ^= *at == '"';
+        at += at[0] == '\\' && at[1] != '\0';
+    }
+    return NULL;
+}
+
+/* YAML takes such a comment for text, and stumbles on it or further down. */
+static int refuse_comment(struct lines in, int fault_line, struct sim_err *err)
+{
+    const bool is_json = strchr("{[/", in.rest[strspn(in.rest, " \t\r\n")]) != NULL;
+
+    while (is_json && next_line(&in) && in.place.line <= fault_line) {
+        const char *comment = comment_in(in.text);
+
+        if (comment != NULL) {
+            in.place.column += (int)(comment - in.text);
+
+            const int code = ha_origin_error(err, &in.place, "JSON allows no comments");
+
+            sim_err_hint(err, "delete this comment; only YAML has comments, after a #");
+            return code;
         }
     }
     return 0;
@@ -203,7 +251,11 @@ static int read_other_text(struct sim_arena *arena, struct lines in, int code,
         out->doc[0] = read_inventory(arena, in);
         return 0;
     }
-    refused = refuse_text(in, code != 0 && err != NULL ? err->line : 0, err);
+    const int fault_line = code != 0 && err != NULL ? err->line : 0;
+
+    in.rest += strncmp(in.rest, BOM, strlen(BOM)) == 0 ? strlen(BOM) : 0;
+    refused = refuse_comment(in, fault_line, err);
+    refused = refused != 0 ? refused : refuse_text(in, fault_line, err);
     return refused != 0 ? refused : code;
 }
 

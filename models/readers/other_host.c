@@ -57,6 +57,36 @@ static void look_at(struct replacement *r, const struct ha_yaml *doc,
     r->has_pods |= ha_app_is(doc, "Pod");
 }
 
+static void look_at_file(struct replacement *r, struct ha_docs docs)
+{
+    for (uint32_t i = 0; i < docs.n; i++) {
+        const struct ha_yaml *items = ha_yaml_get(docs.doc[i], "items");
+
+        look_at(r, docs.doc[i], NULL);
+        for (uint32_t k = 0; k < ha_yaml_count(items); k++) {
+            look_at(r, items->item[k], docs.doc[i]);
+        }
+    }
+}
+
+bool ha_docs_describe_nodes(struct sim_arena *arena, struct ha_docs docs)
+{
+    struct replacement r = {.arena = arena};
+
+    ha_intern_init(&r.nodes, arena);
+    look_at_file(&r, docs);
+    for (uint32_t i = 0; i < docs.n; i++) {
+        const struct ha_yaml *doc = docs.doc[i];
+        const struct ha_yaml *host = ha_app_is(doc, "Design") ? ha_yaml_get(doc, "host")
+                                     : ha_app_is(doc, "Host") ? doc
+                                                              : NULL;
+
+        r.has_nodes |= ha_app_is(doc, "ControlPlane") || ha_yaml_get(host, "zones") ||
+                       ha_yaml_get(host, "nodePools") || ha_yaml_get(host, "nodes");
+    }
+    return r.has_nodes;
+}
+
 /* Returns a copy of a host file without its zones, pools and nodes. */
 static struct ha_yaml *without_nodes(struct sim_arena *arena,
                                      const struct ha_yaml *host)
@@ -125,14 +155,7 @@ const struct ha_docs *ha_other_host_docs(struct ha_layers *l, uint32_t n,
 
     ha_intern_init(&r.nodes, l->arena);
     for (uint32_t f = first; first > 0 && f < n; f++) {
-        for (uint32_t i = 0; i < docs[f].n; i++) {
-            const struct ha_yaml *items = ha_yaml_get(docs[f].doc[i], "items");
-
-            look_at(&r, docs[f].doc[i], NULL);
-            for (uint32_t k = 0; k < ha_yaml_count(items); k++) {
-                look_at(&r, items->item[k], docs[f].doc[i]);
-            }
-        }
+        look_at_file(&r, docs[f]);
     }
     if (!r.has_nodes) {
         return docs;

@@ -10,4 +10,7 @@
 const struct ha_docs *ha_other_host_docs(struct ha_layers *layers, uint32_t n,
                                          const struct ha_docs *docs);
 
+/* Do the documents of a file say which nodes or zones the cluster has? */
+bool ha_docs_describe_nodes(struct sim_arena *arena, struct ha_docs docs);
+
 #endif

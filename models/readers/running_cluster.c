@@ -103,6 +103,22 @@ static struct file_facts study_file(struct sim_arena *arena, const struct ha_doc
     return file;
 }
 
+bool ha_docs_are_cluster_part(struct sim_arena *arena, struct ha_docs docs)
+{
+    const struct file_facts file = study_file(arena, &docs);
+    bool is_part = file.objects->n > 0 && !file.has_written_pods;
+
+    for (uint32_t i = 0; i < file.objects->n; i++) {
+        const struct ha_yaml *object = file.objects->item[i];
+
+        /* kubectl writes an empty List for a cluster without volumes. */
+        is_part &= (i > 0 && ha_yaml_is_null(object)) || ha_app_is(object, "List") ||
+                   (ha_is_among(ha_yaml_text_at(object, "kind"), CLUSTER_KINDS) &&
+                    ha_form_of(object) == NULL);
+    }
+    return file.has_running || is_part;
+}
+
 /* Do the flags speak of a design? All settings do but those of the host's nodes and of
  * the failure data. */
 static bool asks_for_design(const struct ha_design_request *request)

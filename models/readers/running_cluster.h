@@ -19,6 +19,10 @@ bool ha_input_has_design(struct sim_arena *arena,
                          const struct ha_design_request *request,
                          const struct ha_docs *docs);
 
+/* Is a file a dump, or does it hold only Nodes, Pods, volumes and the like? Then it is
+ * no design, but belongs to the cluster. */
+bool ha_docs_are_cluster_part(struct sim_arena *arena, struct ha_docs docs);
+
 /* Did the input describe only a cluster? The design is then the default one, which
  * nobody asked for, and only its host means anything. */
 bool ha_design_is_cluster(const struct ha_design *design);

@@ -82,6 +82,11 @@ static void keep_text(const char *name, char *bytes, size_t length)
     texts = text;
 }
 
+void ha_source_add(const char *name, const char *text)
+{
+    keep_text(name, sim_arena_strdup(&text_names, text), strlen(text));
+}
+
 /* ---- messages ---- */
 
 /* Returns true if the fault is a value that must not be printed. */

@@ -9,6 +9,10 @@
 #include "sim/err.h"
 
 #define HA_STDIN_NAME "<stdin>"
+#define HA_FLAGS_NAME "<flags>" /* the host that a command line describes */
+
+/* Keeps a copy of a text, which is then read as the file of this name. */
+void ha_source_add(const char *name, const char *text);
 
 /* The text of a file; "-" is standard input. Each file is read once and kept until the
  * process ends. Errors: SIM_ERR_IO, SIM_ERR_INPUT above 512 MiB. */

@@ -191,4 +191,16 @@ void ha_key_hint(const struct ha_chart *chart, const struct ha_chart_key *parent
     } else if (is_short) {
         sim_err_hint(err, "known keys: %s", known);
     }
+    /* A newer chart's unknown keys are skipped, but never those of --set. */
+    if (err != NULL && entry->place.line > 0) {
+        snprintf(text, sizeof(text), "%s", err->hint);
+        sim_err_hint(err,
+                     "%s%sIf your chart is newer than 0.%d, give its version: "
+                     "--chart-version 0.%d",
+                     text,
+                     text[0] == '\0'                 ? ""
+                     : text[strlen(text) - 1] == '?' ? " "
+                                                     : ". ",
+                     ha_chart_newest(), ha_chart_newest() + 1);
+    }
 }

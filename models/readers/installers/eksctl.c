@@ -491,7 +491,7 @@ static void check_other_nodes(struct eks *e)
                    "this eksctl ClusterConfig has no node group with nodes%s%s",
                    other != NULL ? "; they come from " : "",
                    other != NULL ? other : "")) {
-        sim_err_hint(e->d.in.err, HA_GIVE_NODES);
+        sim_err_hint(e->d.in.err, "%s", HA_GIVE_NODES);
     }
 }
 

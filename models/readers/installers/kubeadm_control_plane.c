@@ -387,7 +387,7 @@ static void fill_host(struct capi *c)
     if (n == 0 &&
         ha_read_fail(&c->d.in, c->d.cluster->doc,
                      "this Cluster API cluster has no workers to host pods")) {
-        sim_err_hint(c->d.in.err, "add its MachineDeployments; or, " HA_GIVE_NODES);
+        sim_err_hint(c->d.in.err, "add its MachineDeployments; or, %s", HA_GIVE_NODES);
     }
     if (!c->d.cluster->is_alone) {
         add_servers(c);

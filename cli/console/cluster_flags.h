@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The host cluster of a command line: the four flags that describe one without a file,
+ * and the arguments that hold the parts of a real one. */
+#ifndef CLI_CLUSTER_FLAGS_H
+#define CLI_CLUSTER_FLAGS_H
+
+#include <stdio.h>
+
+#include "cli/console/options.h"
+#include "models/readers/known_kinds.h"
+
+/* The shortest question about capacity. */
+#define CLI_FLEET_IN_ONE_LINE "nines fleet " HA_CLUSTER_FLAGS " --growth 4%/month"
+
+/*
+ * Call this once after cli_parse. It appends the host that the flags describe to
+ * input->files, as a file called HA_FLAGS_NAME. A --usage without the other three
+ * becomes a setting. `words` are the arguments that may name further files.
+ *
+ * Returns CLI_PARSED, or the exit code of an error that it has printed. The error's
+ * hint is `argv` with the flags corrected.
+ */
+int cli_cluster_settle(struct cli_input *input, const struct cli_list *words,
+                       char **argv);
+
+/* Moves the arguments that hold a cluster's Nodes, Pods or volumes to the front of
+ * input->files. If the command `may_compare` clusters, they move only if one of them
+ * has Nodes and another has none. */
+void cli_cluster_join(struct cli_input *input, struct cli_list *words,
+                      bool may_compare);
+
+/* Writes the flags that HA_FLAGS_NAME stands for: " --nodes 6 --node-type 8x32Gi". */
+void cli_put_cluster(FILE *out);
+
+#endif
