@@ -211,11 +211,11 @@ setup() {
     sized 3 '.requested_share.cpu == 0.75' "$tmp/new.json" -f "$dump" --set host.margin=50%
 }
 
-@test "a refusal says how to give a cluster in several files" {
+@test "several arguments are one cluster, so a node cannot be in two of them" {
     objects nodes.json workers
     nines fleet "$tmp/nodes.json" "$tmp/nodes.json"
     expect_code 2
-    err_has "nodes.json -f pods.json"
+    err_has "two nodes are called"
 }
 
 @test "a pod that only a large node holds asks for such nodes, also on the slide" {

@@ -212,7 +212,7 @@ refused() {
     refused '{server: "https://lb:9345", token: a, cni: cilium}' 'k3s or RKE2' 'kind: ControlPlane'
     refused 'all: {hosts: {a: }}' 'Ansible inventory' 'kube_control_plane'
     refused 'NAME   STATUS   ROLES    AGE\nn1     Ready    <none>   40d' 'table of nodes' 'add -o yaml'
-    refused 'resource "a" "b" {\n  c = 1\n}' 'Terraform' 'kind: Host'
+    refused 'resource "a" "b" {\n  c = 1\n}' 'Terraform' '--node-type'
     refused 'controlPlane:\n  {{- if .Values.ha }}\n  a: b\n  {{- end }}' 'template with {{ }}' 'helm template'
     refused 'controlPlane:\n  a: {{ .Values.a }}' 'template with {{ }}' 'helm template'
     refused 'keys: [${KEYS}]' 'VARIABLES} in a list' 'envsubst'
