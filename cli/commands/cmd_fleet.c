@@ -81,7 +81,10 @@ static int parse(int argc, char **argv, struct asked *a)
     int code = cli_parse(&usage, rows, argc, argv, &designs->words);
 
     if (code == CLI_PARSED) {
-        cli_cluster_join(&designs->input, &designs->words, false);
+        /* With --tenants 5+20, a dump may be one of the designs. */
+        cli_cluster_join(&designs->input, &designs->words,
+                         a->fleet.tenants != NULL &&
+                             strchr(a->fleet.tenants, '+') != NULL);
         code = cli_cluster_settle(&designs->input, &designs->words, argv);
     }
     if (code == CLI_PARSED && designs->words.n + designs->input.files.n == 0) {

@@ -26,6 +26,7 @@
 #include "cli/console/error.h"
 #include "models/design/catalog.h"
 #include "models/design/instance_types.h"
+#include "models/readers/folder.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/other_host.h"
 #include "models/readers/running_cluster.h"
@@ -193,15 +194,23 @@ void cli_cluster_join(struct cli_input *input, struct cli_list *words, bool may_
     struct cli_list parts = {0, NULL};
     struct cli_list rest = {0, NULL};
     uint32_t n_with_nodes = 0;
+    uint32_t n_dumps = 0;
 
     for (uint32_t i = 0; words->n > 1 && i < words->n; i++) {
-        const struct ha_docs docs = docs_of(words->item[i]);
-        const bool is_part = ha_docs_are_cluster_part(&texts, docs);
+        const char *path = words->item[i];
+        const enum ha_cluster_part part =
+            ha_is_folder(path) ? HA_PART_NONE
+                               : ha_cluster_part_of(&texts, docs_of(path));
 
-        cli_list_add(is_part ? &parts : &rest, words->item[i]);
-        n_with_nodes += is_part && ha_docs_describe_nodes(&texts, docs);
+        cli_list_add(part != HA_PART_NONE ? &parts : &rest, path);
+        n_with_nodes +=
+            part != HA_PART_NONE && ha_docs_describe_nodes(&texts, docs_of(path));
+        n_dumps += part == HA_PART_DUMP;
     }
-    if (parts.n > 0 && (!may_compare || (n_with_nodes > 0 && n_with_nodes < parts.n))) {
+    const bool complete_each_other =
+        n_with_nodes > 0 && n_with_nodes < parts.n && n_dumps < 2;
+
+    if (may_compare ? complete_each_other : parts.n > 0) {
         cli_list_prepend(&input->files, &parts);
         words->n = 0;
         cli_list_prepend(words, &rest);

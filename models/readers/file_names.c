@@ -19,7 +19,10 @@ const char *ha_path_stem(struct sim_arena *arena, const char *path)
     const char *base = slash != NULL ? slash + 1 : path;
     size_t length = strlen(base) - ha_yaml_ending(base);
 
-    if (length == 0 || ha_path_is_pipe(path) || strcmp(path, HA_FLAGS_NAME) == 0) {
+    if (strcmp(path, HA_FLAGS_NAME) == 0) {
+        return "cluster";
+    }
+    if (length == 0 || ha_path_is_pipe(path)) {
         return "design";
     }
     return ha_printable(arena, sim_arena_strndup(arena, base, length));

@@ -103,7 +103,7 @@ static struct file_facts study_file(struct sim_arena *arena, const struct ha_doc
     return file;
 }
 
-bool ha_docs_are_cluster_part(struct sim_arena *arena, struct ha_docs docs)
+enum ha_cluster_part ha_cluster_part_of(struct sim_arena *arena, struct ha_docs docs)
 {
     const struct file_facts file = study_file(arena, &docs);
     bool is_part = file.objects->n > 0 && !file.has_written_pods;
@@ -116,7 +116,7 @@ bool ha_docs_are_cluster_part(struct sim_arena *arena, struct ha_docs docs)
                    (ha_is_among(ha_yaml_text_at(object, "kind"), CLUSTER_KINDS) &&
                     ha_form_of(object) == NULL);
     }
-    return file.has_running || is_part;
+    return file.has_running ? HA_PART_DUMP : is_part ? HA_PART_OBJECTS : HA_PART_NONE;
 }
 
 /* Do the flags speak of a design? All settings do but those of the host's nodes and of

@@ -19,9 +19,14 @@ bool ha_input_has_design(struct sim_arena *arena,
                          const struct ha_design_request *request,
                          const struct ha_docs *docs);
 
-/* Is a file a dump, or does it hold only Nodes, Pods, volumes and the like? Then it is
- * no design, but belongs to the cluster. */
-bool ha_docs_are_cluster_part(struct sim_arena *arena, struct ha_docs docs);
+enum ha_cluster_part {
+    HA_PART_NONE,    /* a design, or settings */
+    HA_PART_OBJECTS, /* only Nodes, Pods, volumes and the like */
+    HA_PART_DUMP     /* workloads with their running Pods */
+};
+
+/* Says which part of a running cluster a file holds. */
+enum ha_cluster_part ha_cluster_part_of(struct sim_arena *arena, struct ha_docs docs);
 
 /* Did the input describe only a cluster? The design is then the default one, which
  * nobody asked for, and only its host means anything. */

@@ -74,7 +74,7 @@ def differences(a, b, path=""):
 def check(nines, seed, folder):
     """Returns the breaches of the law for one seed."""
     flags, host = draw(random.Random(seed))
-    written, imported = folder / "written/design.yaml", folder / "imported/design.yaml"
+    written, imported = folder / "written/cluster.yaml", folder / "imported/cluster.yaml"
     for path, text in ((written, yaml.safe_dump(host)), (imported, subprocess.check_output(
             [nines, "import", *flags], text=True))):
         path.parent.mkdir(exist_ok=True)

@@ -216,7 +216,7 @@ refused() {
     refused 'controlPlane:\n  {{- if .Values.ha }}\n  a: b\n  {{- end }}' 'template with {{ }}' 'helm template'
     refused 'controlPlane:\n  a: {{ .Values.a }}' 'template with {{ }}' 'helm template'
     refused 'keys: [${KEYS}]' 'VARIABLES} in a list' 'envsubst'
-    refused '{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, fargateProfiles: []}' 'Fargate' 'kind: Host'
+    refused '{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, fargateProfiles: []}' 'Fargate' '--node-type'
 }
 
 @test "broken YAML is not taken for a template because of a string in it" {

@@ -139,6 +139,15 @@ class() {
         [ -n "$out" ]
         [ "$out" = "$expected" ]
     done
+    # The dumps of two applications are still two designs.
+    for app in web shop; do
+        echo "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: $app}, spec: {selector: {matchLabels: {app: $app}},
+            template: {metadata: {labels: {app: $app}}, spec: {containers: [{name: c, image: x}]}}}}
+--- {apiVersion: v1, kind: Pod, metadata: {name: web-5d9c7b8f6-x2x4z, namespace: $app, labels: {app: $app}}, status: {phase: Running},
+            spec: {nodeName: n-a, containers: [{name: c, image: x}]}}" | file $app.yaml
+    done
+    nines fleet "$d/web.yaml" "$d/shop.yaml" -f "$d/nodes.yaml" --tenants 2+3
+    [[ $code = [03] ]] || { echo "$err"; return 1; }
     # Two clusters can still be compared.
     cp "$d/nodes.yaml" "$d/others.yaml"
     answers 0 '.designs | length == 2' compare "$d/nodes.yaml" "$d/others.yaml" -f $values "${quick[@]}"
