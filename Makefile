@@ -54,7 +54,7 @@ LDLIBS  := -lyaml -ljansson -lutf8proc -lsqlite3 $(SIM_LDLIBS)
 LDFLAGS_ALL := $(OPT) $(CFLAGS) $(LDFLAGS)
 
 # Homebrew has no formula for Random123, which is only headers: deps-build clones it.
-# Apple's linker has no build id, and Apple's ar has no thin archives.
+# Apple's ar has no thin archives.
 ifeq ($(SYSTEM),Darwin)
 BREW_PREFIX ?= $(shell brew --prefix)
 RANDOM123   := build/random123
@@ -62,7 +62,6 @@ STD         += -D_DARWIN_C_SOURCE
 DEFS        += -isystem $(BREW_PREFIX)/include -isystem $(RANDOM123)/include
 LDFLAGS_ALL += -L$(BREW_PREFIX)/lib
 else
-SAME_BYTES  := -s -Wl,--build-id=none
 THIN        := T
 endif
 
@@ -181,15 +180,21 @@ $(B)/gen/assets.S: $(ASSETS) Makefile
 	  echo '.quad 0, 0, 0'; } > $@
 
 # Tables of delays, made by a program that has none (models/infra/delay_tables.h).
-# It takes from the archive only what it calls. So most edits give the same program, which
-# then keeps its date, and the tables are not made again. macOS kills a program whose file
-# was overwritten in place, so the old one is removed first.
-$(B)/gen/make_tables: $(B)/gen/make_tables.new
-	@cmp -s $< $@ || { rm -f $@ && cp $< $@; }
+# A table is found by its parameters, so only the code that computes tables can outdate one.
+# The file `samplers` keeps its date until one of those objects has other bytes.
+SAMPLERS    := $(shell grep -rlsE --include='*.c' 'ha_delay_(sum|sampled)' models) \
+               $(wildcard sim/core/dist.c sim/core/hazard.c)
 
-$(B)/gen/make_tables.new: $(B)/cli/make_tables.o $(B)/gen/models.a $(B)/gen/assets.o \
-                          $(B)/gen/no_tables.o
-	@$(CC) $(LDFLAGS_ALL) $(SAME_BYTES) -o $@ $^ $(LDLIBS)
+$(B)/gen/samplers: $(B)/gen/samplers.new
+	@cmp -s $< $@ || cp $< $@
+
+$(B)/gen/samplers.new: $(sort $(SAMPLERS:%.c=$(B)/%.o)) $(B)/cli/make_tables.o
+	@mkdir -p $(@D)
+	@cksum $^ > $@
+
+$(B)/gen/make_tables: $(B)/cli/make_tables.o $(B)/gen/models.a $(B)/gen/assets.o \
+                      $(B)/gen/no_tables.o
+	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS)
 
 $(B)/gen/models.a: $(MODEL_OBJ)
 	@mkdir -p $(@D)
@@ -202,9 +207,10 @@ $(B)/gen/no_tables.bin:
 # The tables are equal in all variants for one processor, and a sanitized program takes
 # minutes to make them.
 ifneq ($(filter release arm64 macos,$(VARIANT)),)
-$(B)/gen/tables.bin: $(B)/gen/make_tables $(wildcard configs/designs/*.yaml)
+$(B)/gen/tables.bin: $(B)/gen/samplers $(wildcard configs/catalog/*.yaml configs/designs/*.yaml) \
+                     | $(B)/gen/make_tables
 	@echo "GEN $@"
-	@$(EMULATOR) $^ > $@
+	@$(EMULATOR) $| $(JOBS) $(filter configs/designs/%,$^) > $@
 else
 $(B)/gen/tables.bin: $(MODEL_OBJ) $(B)/gen/assets.o
 	@$(MAKE) --no-print-directory VARIANT=release build/release/gen/tables.bin

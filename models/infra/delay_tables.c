@@ -267,6 +267,11 @@ void ha_delay_tables_write(FILE *out)
 
     for (int i = 0; i < N_BUCKETS; i++) {
         for (const struct kept *k = bucket[i]; k != NULL; k = k->next) {
+            uint64_t cells;
+
+            if (find(&k->head.key, &cells) != k->quantile) {
+                continue; /* a second copy */
+            }
             const struct kept **more = realloc(all, (n + 1) * sizeof(*all));
 
             SIM_CHECK(more != NULL);

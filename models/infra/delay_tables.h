@@ -30,7 +30,8 @@ struct sim_dist ha_delay_sum(struct sim_arena *arena, uint32_t n,
 struct sim_dist ha_delay_residual(struct sim_arena *arena,
                                   const struct sim_dist *whole);
 
-/* A delay that is the outcome of a small simulation. */
+/* A delay that is the outcome of a small simulation. Its code must lie in the file that
+ * calls ha_delay_sampled, or in sim/dist.h: the Makefile watches only these. */
 struct ha_delay_sampler {
     uint64_t seed; /* of its draws; different for each kind of sampler */
     uint32_t n_samples;
