@@ -397,7 +397,8 @@ struct ha_name plot_deck_pages(const struct plot_deck *deck, const char *separat
 }
 
 /* A slide's script draws all its forms. While the deck is drawn, each slide also has
- * these two temporary scripts, which draw only some. The space after "svg" keeps the background, which style.gp leaves out if the forms equal that word. */
+ * these two temporary scripts, which draw only some. The space after "svg" keeps the
+ * background, which style.gp leaves out if the forms equal that word. */
 static const struct part {
     const char *end, *forms;
 } svg_part = {".svg.gp", "svg "}, print_part = {".png.gp", "png pdf"};

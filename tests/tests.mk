@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Part of the Makefile: tests of what the program answers, and of its speed.
 
-.PHONY: test test-slow test-unit test-oracle test-rows test-library test-cli long-tests slow-list \
+.PHONY: test test-slow test-unit test-oracle test-rows test-library test-cli test-events long-tests slow-list \
         soak soak-parts soak-laws soak-patches soak-changes soak-advice test-admission validation \
         references reference settings bench bench-uses
 
@@ -30,6 +30,7 @@ test: deps ## the quick tests; ONLY=lint runs all tests of that command, or with
 
 test-slow: ## the tests of CI: also the slow ones (tests/slow.txt)
 	@SLOW_TESTS=1 $(MAKE) --no-print-directory test
+	@$(MAKE) --no-print-directory test-events
 
 test-unit: $(B)/test-unit $(B)/test-contract ## the unit and contract tests alone
 test-oracle: $(B)/test-oracle
@@ -55,6 +56,15 @@ test-library: $(B)/two_of_three
 
 test-cli: $(B)/nines
 	@NINES="$(CURDIR)/$(B)/nines" JOBS=$(JOBS) LOGS=$(B)/logs tests/cli/all.sh
+
+# The whole program, with counters around the entries of the engine.
+COUNTED := sim_study_run sim_paired_compare sim_script_play sim_shortages_of
+$(B)/phase-events: $(B)/tests/events/phase_events.o $(B)/cli/main.o $(LIB_OBJ) $(BUILT_IN)
+	@echo "LD $@"
+	@$(CC) $(LDFLAGS_ALL) $(COUNTED:%=-Wl,--wrap=%) -o $@ $^ $(LDLIBS)
+
+test-events: $(B)/phase-events ## the events of each phase stay within tests/events/bounds.txt
+	@tests/events/phase_events.sh $<
 
 # The long statistical test. Shorter: make soak SOAK_SEEDS=100 SOAK_PARTS=designs
 SOAK_SEEDS ?= 1000

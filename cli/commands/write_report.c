@@ -302,7 +302,7 @@ static void find_outage(struct sim_arena *arena, const struct cli_report_answer 
 {
     const struct ha_decision *decision = report->compared.decision;
     const struct ha_finding *chosen = &decision->row[decision->chosen].finding;
-    const bool has_after = report->replaced != NULL;
+    const bool has_after = decision->start != decision->chosen;
     const uint32_t service = chosen->focus;
 
     ha_avoidable_outage_find(has_after ? &report->replaced->finding : chosen,

@@ -7,8 +7,8 @@
  *
  * It is redrawn in place with a carriage return, and removed before the result is
  * printed. Nobody knows how many phases an answer will need, so the bar and the time
- * are those of the phase. Only the engine can forecast a time, which counts down between
- * two reports. The clock is read only here, never by the simulation.
+ * are those of the phase. Only the engine can forecast a time, which counts down
+ * between two reports. The clock is read only here, never by the simulation.
  */
 #include "cli/console/progress.h"
 
