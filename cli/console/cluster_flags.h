@@ -25,7 +25,8 @@ int cli_cluster_settle(struct cli_input *input, const struct cli_list *words,
 
 /* Moves the arguments that hold a cluster's Nodes, Pods or volumes to the front of
  * input->files. If the command `may_compare` its arguments, they move only if they
- * complete each other: one has Nodes, another has none, and at most one has workloads. */
+ * complete each other: one has Nodes, another has none, and at most one has
+ * workloads. */
 void cli_cluster_join(struct cli_input *input, struct cli_list *words,
                       bool may_compare);
 

@@ -69,8 +69,8 @@ const struct ha_disk *ha_disk_find(const char *driver, const struct ha_yaml *par
 }
 
 /* NFS has many provisioners, which all have the word in their names; the file services
- * of the clouds do not. An SMB share, FSx and Manila may also be one server in one zone,
- * so they count as NFS. */
+ * of the clouds do not. An SMB share, FSx and Manila may also be one server in one
+ * zone, so they count as NFS. */
 bool ha_driver_is_nfs(const char *driver)
 {
     return strstr(driver, "nfs") != NULL || strstr(driver, "manila.csi.") != NULL ||
