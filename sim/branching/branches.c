@@ -90,7 +90,8 @@ static void note_shortage(struct player *p, const struct path *path)
     }
 }
 
-/* Reads the margin after an event, and notes a shortage that begins or ends. */
+/* Reads the margin after an event, and notes a shortage that begins or ends. One that
+ * began in the warm-up was not counted, so its length does not count either. */
 static void look(struct player *p, struct path *path)
 {
     const int margin = p->plan->margin->of(p->plan->margin->context, &p->run);
@@ -99,7 +100,8 @@ static void look(struct player *p, struct path *path)
     if (margin < 0 && path->margin >= 0) {
         path->short_since_s = now_s;
         note_shortage(p, path);
-    } else if (margin >= 0 && path->margin < 0) {
+    } else if (margin >= 0 && path->margin < 0 &&
+               path->short_since_s >= p->plan->warmup_s) {
         const double steps =
             fmax((now_s - path->short_since_s) / SIM_LEAST_LENGTH_S, 1);
         const double bin = fmin(log(steps) / log(SIM_LENGTH_STEP), SIM_LENGTH_BINS - 1);

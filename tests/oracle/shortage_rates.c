@@ -3,6 +3,7 @@
 #include <criterion/criterion.h>
 #include <gsl/gsl_randist.h>
 
+#include "sim/branching/branches.h"
 #include "sim/shortage.h"
 #include "tests/support/kofn.h"
 #include "tests/support/marks.h"
@@ -68,6 +69,30 @@ Test(shortage_rates, agree_with_the_closed_form)
 Test(shortage_rates, have_the_median_length_of_the_first_repair)
 {
     cr_expect_float_eq(estimate(3, 1, 1).median_s / (0.693 * DOWN_S / 2), 1, 0.25);
+}
+
+/* The part is down at the end of every second warm-up. Such a shortage is likely to be
+ * a long one, and would outweigh all branches of a design that rarely has one. */
+Test(shortage_rates, have_no_length_of_a_shortage_that_began_in_the_warm_up)
+{
+    const struct sim_margin margin = {.context = &parts, .of = count_spares};
+    const struct sim_branch_plan plan = {&parts.model, &margin, .warmup_s = 5 * DOWN_S,
+                                         .length_s = 5 * DOWN_S, .usual_events = 1};
+    struct sim_branch_tally tally;
+    double n_all = 0;
+
+    kofn_init(&parts, 1, 1, sim_dist_exponential(DOWN_S), sim_dist_exponential(DOWN_S));
+    for (uint64_t history = 0; history < SEEDS; history++) {
+        double n_lengths = 0;
+
+        sim_branches_play(&plan, history, &tally);
+        for (uint32_t i = 0; i < SIM_LENGTH_BINS; i++) {
+            n_lengths += tally.by_length[i];
+        }
+        cr_expect_leq(n_lengths, tally.n_shortages);
+        n_all += n_lengths;
+    }
+    cr_expect_gt(n_all, SEEDS);
 }
 
 Test(shortage_rates, do_not_depend_on_the_threads)
