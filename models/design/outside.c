@@ -15,7 +15,9 @@
  *                       instance costs a failover. Without one it costs the repair. A
  *                       takeover that fails (failover.fail_prob) lasts as long as an
  *                       outage of both
- *   load balancer       if the Service has the type LoadBalancer, or with an Ingress
+ *   load balancer       if the Service has the type LoadBalancer, or with an Ingress.
+ *                       Only clients need it: the controllers use the API server on
+ *                       their own node, or in their own pod
  *
  * A dependency of the host with one of these names replaces it. `outside: perfect`
  * leaves all of them out.
@@ -180,6 +182,21 @@ static const char *database_system(struct ha_design *design, bool has_standby)
         end_part(&instance, "instance"), end_part(&service, "service"));
 }
 
+/* A machine of its own stands in the first zone. An outage of the only zone counts for
+ * the control plane already. */
+static const char *proxy_system(struct ha_design *design)
+{
+    struct part machine = begin_part(design);
+
+    add_machine(&machine);
+    if (design->host.n_zones > 1) {
+        add_zone(&machine);
+    }
+    return sim_arena_printf(&design->arena,
+                            "kind: System\nname: load balancer\ncomponents:\n%s",
+                            end_part(&machine, "lb"));
+}
+
 static const char *balancer_system(struct ha_design *design)
 {
     struct part balancer = begin_part(design);
@@ -189,6 +206,18 @@ static const char *balancer_system(struct ha_design *design)
     return sim_arena_printf(&design->arena,
                             "kind: System\nname: load balancer\ncomponents:\n%s",
                             end_part(&balancer, "balancer"));
+}
+
+/* `text` is a kind: System. */
+static int read_system(struct ha_design *design, struct ha_extra *extra,
+                       const char *text, struct sim_err *err)
+{
+    struct ha_docs docs;
+    const int code =
+        ha_docs_parse(&design->arena, extra->name, text, strlen(text), &docs, err);
+
+    extra->system = code == 0 ? docs.doc[0] : NULL;
+    return code;
 }
 
 /* ---- what is tolerated ---- */
@@ -231,35 +260,35 @@ static const struct ha_layout one_machine = {true,
                                              "make the load balancer redundant",
                                              "loadBalancer.kind=cloud"};
 
-/*
- * By loadBalancer.kind of a control plane on its own machines:
- *   cloud    0.2 failures a year (20 % of load balancers in Gill et al., SIGCOMM
- *            2011), half an hour each: 99.999 %. A judgement, range 1 to 50 minutes a
- *            year; the providers promise 99.99 %
- *   machine  one failure a year (node.host_fail.rate and node.guest_crash.rate of the
- *            catalogue on-prem), 30 minutes each. A judgement, range 10 to 120 minutes
- */
-static const struct ha_balancer balancers[] = {
-    {"cloud", &redundant,
-     "{name: load balancer, service: api, system: {kind: System, name: load balancer,"
-     " components: [{name: lb, failure: 5y,"
-     " repair: {dist: lognormal, mean: 30m, cv: 1.5}}]}}"},
-    {"machine", &one_machine,
-     "{name: load balancer, service: api, system: {kind: System, name: load balancer,"
-     " components: [{name: lb, failure: 1y,"
-     " repair: {dist: lognormal, mean: 30m, cv: 1.5}}]}}"},
-};
+/* The load balancer of a cloud has 0.2 failures a year (20 % of load balancers in Gill
+ * et al., SIGCOMM 2011), half an hour each: 99.999 %. A judgement, range 1 to 50
+ * minutes a year; the providers promise 99.99 %. */
+const char ha_balancer_dependency[] =
+    "{name: load balancer, service: api, system: {kind: System, name: load balancer,"
+    " components: [{name: lb, failure: 5y,"
+    " repair: {dist: lognormal, mean: 30m, cv: 1.5}}]}}";
 
-const struct ha_balancer *ha_balancer_of(const struct ha_yaml *control_plane)
+bool ha_has_balancer(const struct ha_yaml *control_plane)
 {
-    const char *kind = ha_yaml_text_at(control_plane, "loadBalancer.kind");
+    return strcmp(ha_yaml_text_at(control_plane, "loadBalancer.kind"), "vip") != 0;
+}
 
-    for (size_t i = 0; i < sizeof(balancers) / sizeof(balancers[0]); i++) {
-        if (strcmp(balancers[i].kind, kind) == 0) {
-            return &balancers[i];
-        }
+int ha_balancer_finish(struct ha_design *design, const struct ha_yaml *control_plane,
+                       struct sim_err *err)
+{
+    if (!ha_has_balancer(control_plane)) {
+        return 0;
     }
-    return NULL;
+    SIM_CHECK(design->n_extras > 0);
+    struct ha_extra *balancer = &design->extra[design->n_extras - 1];
+
+    balancer->service = HA_FOR_CLIENTS;
+    balancer->layout = redundant;
+    if (strcmp(ha_yaml_text_at(control_plane, "loadBalancer.kind"), "machine") != 0) {
+        return 0;
+    }
+    balancer->layout = one_machine;
+    return read_system(design, balancer, proxy_system(design), err);
 }
 
 /* ---- the dependencies ---- */
@@ -274,36 +303,29 @@ static bool is_replaced(const struct ha_design *design, const char *name)
     return false;
 }
 
-/* `text` is a kind: System. Nothing is added above the limit: the host then describes
- * eight systems itself. */
+/* Nothing is added above the limit: the host then describes eight systems itself. */
 static int add(struct ha_design *design, const char *name, const char *text,
                struct ha_layout layout, double usd_month, struct sim_err *err)
 {
+    const bool is_balancer = strcmp(name, "load balancer") == 0;
     struct ha_extra *all;
-    struct ha_docs docs;
-    int code;
 
     SIM_CHECK(layout.is_known && layout.n_needed <= layout.n_members);
     if (is_replaced(design, name) || design->n_extras == HA_EXTRAS_MAX) {
         return 0;
     }
-    code = ha_docs_parse(&design->arena, name, text, strlen(text), &docs, err);
-    if (code != 0) {
-        return code;
-    }
     all = sim_arena_calloc(&design->arena, design->n_extras + 1, sizeof(*all));
     if (design->n_extras > 0) {
         memcpy(all, design->extra, design->n_extras * sizeof(*all));
     }
-    all[design->n_extras] = (struct ha_extra){.is_assumed = true,
-                                              .name = name,
-                                              .service = "api",
-                                              .system = docs.doc[0],
-                                              .usd_month = usd_month,
-                                              .layout = layout};
+    all[design->n_extras] =
+        (struct ha_extra){.is_assumed = true,
+                          .name = name,
+                          .service = is_balancer ? HA_FOR_CLIENTS : "api",
+                          .usd_month = usd_month,
+                          .layout = layout};
     design->extra = all;
-    design->n_extras++;
-    return 0;
+    return read_system(design, &all[design->n_extras++], text, err);
 }
 
 static double price(const char *text)

@@ -8,15 +8,20 @@
 
 #define HA_BALANCER_PRICE "0.0225/h" /* of a cloud; sources: outside.c */
 
-/* A load balancer in front of a kind: ControlPlane. */
-struct ha_balancer {
-    const char *kind;
-    const struct ha_layout *layout;
-    const char *dependency; /* as an item of a host file's list */
-};
+/* The `service` of a system that only the API's clients need. No file can name it. */
+#define HA_FOR_CLIENTS "clients"
 
-/* Returns NULL for a virtual address. */
-const struct ha_balancer *ha_balancer_of(const struct ha_yaml *control_plane);
+/* Returns true if a kind: ControlPlane has a load balancer, and no virtual address. */
+bool ha_has_balancer(const struct ha_yaml *control_plane);
+
+/* Such a load balancer as the last item of a host file's dependencies. It has the
+ * figures of a cloud's, until ha_balancer_finish is called. */
+extern const char ha_balancer_dependency[];
+
+/* Completes that dependency, if there is one. A single machine gets the failures of the
+ * catalogue, which must be complete. */
+int ha_balancer_finish(struct ha_design *design, const struct ha_yaml *control_plane,
+                       struct sim_err *err);
 
 /* Adds the systems that the values of the virtual cluster imply and that no dependency
  * of the host replaces. The catalogue and the virtual cluster must be complete. `host`:

@@ -262,13 +262,13 @@ static struct ha_yaml *make_host(struct ha_layers *l, const struct ha_yaml *tree
 }
 
 /* It becomes the last of the host's dependencies. */
-static void add_balancer(struct ha_layers *l, const struct ha_balancer *balancer)
+static void add_balancer(struct ha_layers *l)
 {
     const struct ha_yaml *given = ha_yaml_get(l->host, "dependencies");
     struct ha_yaml *list = ha_yaml_merge(l->arena, NULL, given);
 
     list = given == NULL ? ha_yaml_new_list(l->arena) : list;
-    ha_yaml_append(l->arena, list, parse(l->arena, balancer->dependency));
+    ha_yaml_append(l->arena, list, parse(l->arena, ha_balancer_dependency));
     ha_yaml_set(l->arena, l->host, "dependencies", list);
 }
 
@@ -433,7 +433,6 @@ static int check_sense(const struct ha_layers *l, const struct ha_yaml *tree,
 int ha_control_plane_expand(struct ha_layers *l, const struct ha_yaml *tree,
                             struct sim_err *err)
 {
-    const struct ha_balancer *balancer = ha_balancer_of(tree);
     struct ha_reader r = {l->arena, err, 0};
     int code = check_sense(l, tree, err);
 
@@ -441,8 +440,8 @@ int ha_control_plane_expand(struct ha_layers *l, const struct ha_yaml *tree,
         return code;
     }
     l->host = ha_yaml_merge(l->arena, make_host(l, tree), l->host);
-    if (balancer != NULL) {
-        add_balancer(l, balancer);
+    if (ha_has_balancer(tree)) {
+        add_balancer(l);
     }
     if (!ha_yaml_is_null(ha_yaml_get(l->control_plane, "replacement"))) {
         set_repair(l, &r, tree);
@@ -593,8 +592,5 @@ void ha_control_plane_read(struct ha_design *design, const char *name,
     vc->has_separate_processes = !is_one;
     ha_control_plane_read_timers(design, layers->control_plane, tree);
     read_extra_costs(vc, tree);
-    if (ha_balancer_of(tree) != NULL) {
-        design->extra[design->n_extras - 1].layout = *ha_balancer_of(tree)->layout;
-    }
     vc->liveness_act_s = LIVENESS_ACT_S;
 }

@@ -17,6 +17,7 @@
 
 #include <string.h>
 
+#include "models/design/outside.h"
 #include "models/design/service_needs.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/chart/values.h"
@@ -388,7 +389,8 @@ static int add_service(struct ha_design *design, const struct service_row *row,
         const char *who = design->extra[i].service;
 
         if (strcmp(who, "all") == 0 || strcmp(who, row->name) == 0 ||
-            (strcmp(who, "api") == 0 && row->needs_api)) {
+            (strcmp(who, "api") == 0 && row->needs_api) ||
+            (strcmp(who, HA_FOR_CLIENTS) == 0 && row->add_needs == needs_of_api)) {
             add_need(&s, HA_NEED_SYSTEM, design->extra[i].name);
         }
     }
