@@ -68,9 +68,10 @@ struct ha_choice {
     /* True if a design was passed over because it tolerates fewer failures than the
      * current one. */
     bool keeps_floor;
-    /* Bit i is set if design i was passed over because its cluster has less headroom
-     * than today's. */
-    uint64_t cramped;
+    /* The title of a design that was passed over only because its cluster has less
+     * headroom than today's, or NULL; and the failure that it has no headroom for. */
+    const char *cramped;
+    enum ha_survives lost_headroom;
     /* Bit i is set if design i has lost because lint warns of one of its settings. */
     uint64_t warned;
     struct ha_sensitivity sensitivity;

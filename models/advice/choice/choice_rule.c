@@ -3,8 +3,8 @@
  * Which design to recommend. Each design is taken with its free fixes.
  *
  * 1. A design is out if it misses a requirement that another one meets, or gives up a
- *    failure that the present design tolerates. So is one on spot machines alone,
- *    unless all designs are.
+ *    failure that the present design tolerates, or headroom that today's cluster has.
+ *    So is one on spot machines alone, unless all designs are.
  * 2. Of the others, those are good enough that meet the SLO. If none does, those are
  *    that come within 5% of the least downtime, or of the cheapest one that does. But
  *    only a requirement buys a site, or members beyond three, even free ones.
@@ -439,7 +439,9 @@ struct ha_winner ha_contest_choose(struct ha_contest *c, bool migrates_freely)
         if (choice.design == c->n) {
             return (struct ha_winner){c->present, HA_ADVICE_PRESENT};
         }
-        if (choice.design == c->present || !c->offer[choice.design].gives_up_failure) {
+        if (choice.design == c->present ||
+            (!c->offer[choice.design].gives_up_failure &&
+             c->offer[choice.design].lost_headroom == HA_SURVIVES_NONE)) {
             return choice;
         }
         c->offer[choice.design].is_out = c->offer[choice.design].is_passed_over = true;

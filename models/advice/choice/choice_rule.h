@@ -56,6 +56,8 @@ struct ha_contender {
     /* True if the design does not tolerate a failure that the current design
      * tolerates. */
     bool gives_up_failure;
+    /* The failure for which today's cluster has headroom, and the design's has none. */
+    enum ha_survives lost_headroom;
     struct ha_outcomes outcomes;
     /* The number of lint warnings and errors that remain after the fixes. */
     uint32_t n_warnings;
@@ -67,7 +69,7 @@ struct ha_contender {
     /* True if the design cannot win, for example because it exceeds --budget or misses
      * a requirement that another design meets. */
     bool is_out;
-    /* True if only `gives_up_failure` kept the design from winning. */
+    /* True if only `gives_up_failure` or `lost_headroom` kept the design from winning. */
     bool is_passed_over;
     /* True if the design lost `is_good` because another one has clearly less
      * downtime. */

@@ -12,6 +12,7 @@
 #include "models/advice/estimates/proposals.h"
 #include "models/advice/verdict.h"
 #include "models/design/fingerprint.h"
+#include "models/fleet/fleet_load.h"
 
 const char *ha_choice_reason_key(enum ha_choice_reason reason)
 {
@@ -160,6 +161,46 @@ static uint32_t count_warnings(const struct ha_lint *lint,
     return n;
 }
 
+/* Returns the largest failure after which a design's cluster still holds its load. */
+static enum ha_survives headroom_of(const struct ha_design *design)
+{
+    const struct ha_host *host = &design->host;
+
+    if (ha_host_usage(host) > 1 - 1.0 / host->workers.n) {
+        return HA_SURVIVES_NONE;
+    }
+    return host->n_zones > 1 && ha_fleet_warning(design) == NULL ? HA_SURVIVES_ZONE
+                                                                 : HA_SURVIVES_NODE;
+}
+
+/* Returns the failure for which a smaller cluster no longer has today's headroom,
+ * unless --survive asks for less. More replicas on the same nodes may use it up: that
+ * is what it is for, and the answer warns of it. */
+static enum ha_survives find_lost_headroom(const struct ha_path *today,
+                                           const struct ha_waypoint *other)
+{
+    const struct ha_target *now = today->start->variant.target;
+    const struct ha_target *then = other->variant.target;
+    const struct ha_lint_rule *no_room = &ha_lint_rules[HA_LINT_no_room];
+
+    if (other->variant.refusal != NULL || !now->has_design || !then->has_design ||
+        now->design.host.is_dedicated ||
+        (then->design.host.n_nodes >= now->design.host.n_nodes &&
+         then->cost.host >= now->cost.host)) {
+        return HA_SURVIVES_NONE;
+    }
+    const struct ha_tolerance has = {.loss = headroom_of(&now->design)};
+    const enum ha_survives kept = ha_tolerance_to_keep(&today->wishes, has).loss;
+
+    if (headroom_of(&then->design) < kept) {
+        return kept;
+    }
+    return kept > HA_SURVIVES_NONE && count_warnings(&other->lint, no_room) >
+                                          count_warnings(&today->start->lint, no_room)
+               ? HA_SURVIVES_NODE
+               : HA_SURVIVES_NONE;
+}
+
 /* A hash of the numbers of pods, nodes and outside systems, and of the nodes' price,
  * which stands for their types. CoreDNS's pods count as a setting, because no SLO of
  * the API speaks for or against them. */
@@ -207,7 +248,8 @@ static struct ha_contender offer_of(const struct ha_estimates *e,
         .is_only_spot = row->is_only_spot,
         .is_unreliable = row->is_unreliable,
         .rests_on_guess = is_favoured || row->is_decided_by_guess,
-        .gives_up_failure = ha_path_given_up(today, row->waypoint) != NULL};
+        .gives_up_failure = ha_path_given_up(today, row->waypoint) != NULL,
+        .lost_headroom = find_lost_headroom(today, d->root)};
 
     if (!d->downtime_s.is_known) {
         offer.downtime_s = s->mttff_s.is_known ? 1 / s->mttff_s.value : HUGE_VAL;
@@ -430,7 +472,11 @@ struct ha_choice ha_choose(const struct ha_estimates *e)
     choice.reason = winner.reason;
     note_ties(e, &c, &choice);
     for (const struct ha_contender *o = offer; o < offer + n; o++) {
-        choice.keeps_floor |= o->is_passed_over;
+        choice.keeps_floor |= o->is_passed_over && o->gives_up_failure;
+        if (o->is_passed_over && !o->gives_up_failure) {
+            choice.cramped = e->row[e->design[o - offer].row].title;
+            choice.lost_headroom = o->lost_headroom;
+        }
         choice.warned |= (uint64_t)has_worse_setting(o, won) << (o - offer);
         choice.has_fewest_members |=
             !o->is_out && (o->adds_site > won->adds_site ||

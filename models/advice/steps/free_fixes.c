@@ -12,7 +12,7 @@
  * be what five need to stay up in a drain.
  *
  * The other free fixes follow, unless the path has found that they do harm, or they
- * need a migration for little gain.
+ * need a migration or a risk for little gain.
  */
 #include "models/advice/steps/path_internal.h"
 
@@ -21,7 +21,7 @@
 /* ---- adding fixes to a step ---- */
 
 /* Returns false if the step cannot run with the fix, or costs more. With `is_picky`
- * also if it would need a migration for little gain. */
+ * also if it would need a migration or a risk for little gain. */
 static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix,
                     bool is_picky)
 {
@@ -32,8 +32,7 @@ static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix
         return fix->to == step->to; /* an earlier fix has corrected it */
     }
     ha_step_find_price(step->to, fix);
-    if (!ha_step_is_free(fix) ||
-        (is_picky && ha_fix_is_minor_migration(p, step->to, fix))) {
+    if (!ha_step_is_free(fix) || (is_picky && ha_fix_is_minor(p, step->to, fix))) {
         return false;
     }
     ha_words_add(&step->words, &p->all->arena, fix->own_words.word[0]);

@@ -15,6 +15,7 @@
 #include "models/design/releases.h"
 #include "models/text/estimate_text.h"
 #include "models/advice/steps/path_internal.h"
+#include "models/advice/steps/step_migration.h"
 
 #define TEXT(...) sim_arena_printf(&p->all->arena, __VA_ARGS__)
 
@@ -65,10 +66,12 @@ static void screen_step(struct ha_path *p, struct ha_step *step, enum range rang
     if (ha_step_needs_requirement(p, step) != NULL) {
         step->state = HA_STEP_UNNEEDED;
         step->why_not = ha_step_needs_requirement(p, step);
-    } else if (ha_fix_is_minor_migration(p, p->here, step)) {
+    } else if (ha_fix_is_minor(p, p->here, step)) {
         step->state = HA_STEP_UNNEEDED;
         step->is_minor = true;
-        step->why_not = "it gains too little to justify its migration";
+        step->why_not = ha_step_migration(&p->all->arena, p, step) != NULL
+                            ? "it gains too little to justify its migration"
+                            : "it gains too little to justify its risk";
     }
 }
 
@@ -117,17 +120,38 @@ static void find_harm(struct ha_path *p)
     }
 }
 
+/* Does the step fix a single replica or member, or members without volumes? */
+static bool ends_single_point(const struct ha_step *step)
+{
+    const struct ha_lint_rule *rule =
+        step->finding != NULL ? step->finding->rule : NULL;
+
+    return rule != NULL && (rule == &ha_lint_rules[HA_LINT_temporary_data] ||
+                            (rule->is_fatal && rule->loss == HA_LOSS_OF_NODE));
+}
+
 /* A free step that is not shown to gain is tried with the small ones. A paid step has
- * no second chance, so its whole interval counts. */
-static bool may_gain(const struct ha_path *p, const struct ha_step *step)
+ * no second chance, so its whole interval counts.
+ *
+ * A single point of failure costs few minutes in a usual year, and hours in a bad one.
+ * So a paid step that ends one needs only the gain of a free step, and none at all if
+ * the design then tolerates a further failure. It is then marked as a key fix. */
+static bool may_gain(struct ha_path *p, struct ha_step *step)
 {
     const bool is_free = ha_step_is_free(step);
-    const double frac = is_free ? HA_SMALL_FRAC : HA_WORTH_FRAC;
+    const double frac =
+        is_free || ends_single_point(step) ? HA_SMALL_FRAC : HA_WORTH_FRAC;
 
     if (step->from != p->here || !step->saved_s.is_known ||
         !(is_free ? step->state == HA_STEP_UNTRIED : ha_path_can_buy(p, step)) ||
         ha_step_needs_requirement(p, step) != NULL) {
         return false;
+    }
+    step->is_key = !is_free && ends_single_point(step) && !ha_step_gains(step, frac) &&
+                   ha_waypoint_tolerates_more(p->all, ha_path_key_fixes(p, step->to).to,
+                                              ha_path_key_fixes(p, p->here).to);
+    if (step->is_key) {
+        return true;
     }
     if (step->is_sharp) {
         return ha_step_gains(step, frac);
@@ -248,7 +272,9 @@ static const char *why_too_small(struct ha_path *p, const struct ha_step *step)
 
 static void judge_paid(struct ha_path *p, struct ha_step *step, enum ha_verdict slo)
 {
-    const bool is_large = ha_step_gains(step, HA_WORTH_FRAC);
+    const bool is_large = ha_step_gains(step, HA_WORTH_FRAC) ||
+                          (ends_single_point(step) && may_gain(p, step) &&
+                           (step->is_sharp || step->is_key));
 
     step->state = HA_STEP_NOT_WORTH;
     if (step->service != NULL) {

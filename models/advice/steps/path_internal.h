@@ -121,11 +121,11 @@ void ha_step_add_fixes(struct ha_path *path, struct ha_step *step);
 const char *ha_step_needs_requirement(const struct ha_path *path,
                                       const struct ha_step *step);
 
-/* Returns true if this free fix of the design `at` needs a migration, and saves less
- * than 1% of the downtime. Such a fix is recommended only if it lets the design
- * tolerate more failures. */
-bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
-                               const struct ha_step *fix);
+/* Returns true if this free fix of the design `at` saves less than 1% of the downtime,
+ * and either needs a migration, or is risky and changes no other figure. Such a fix is
+ * recommended only if it lets the design tolerate more failures. */
+bool ha_fix_is_minor(struct ha_path *path, struct ha_waypoint *at,
+                     const struct ha_step *fix);
 
 /* ---- small_steps.c ---- */
 

@@ -121,9 +121,10 @@ struct ha_step {
     /* Says why the step is not recommended, as a clause without a full stop. */
     const char *why_not;
     enum ha_step_state state;
-    bool is_minor; /* True if the fix gains too little to justify its migration. */
+    bool is_minor; /* True if the fix gains too little for its migration or risk. */
     /* True for a key fix, which is a free fix without which the design would tolerate
-     * fewer failures (free_fixes.c). */
+     * fewer failures (free_fixes.c). A paid step that is taken only for that reason
+     * has it too. */
     bool is_key;
     /* True if, without the step, the recommended design would miss --survive or receive
      * no requests. */

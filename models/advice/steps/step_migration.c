@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/advice/steps/path_internal.h"
+#include "models/lint/fix_risks.h"
 #include "models/lint/migration.h"
 
 static void add_once(struct ha_words *list, struct sim_arena *arena, const char *words)
@@ -92,14 +93,48 @@ static bool gains(struct ha_path *path, struct ha_waypoint *from,
     return ha_step_gains(&trial, HA_SMALL_FRAC);
 }
 
+/* Can the fix lose data or stop the service? A hard spread over assumed nodes is safe
+ * on most clusters, so it does not count. */
+static bool is_risky(struct ha_path *path, const struct ha_step *fix)
+{
+    const struct ha_design *running = &path->start->variant.target->design;
+
+    for (uint32_t i = 0; i < (fix->n_parts > 0 ? fix->n_parts : 1); i++) {
+        const struct ha_lint_finding *f =
+            (fix->n_parts > 0 ? fix->part[i] : fix)->finding;
+        const char *why = f != NULL && f->workload < running->n_workloads
+                              ? ha_fix_risk(&path->all->arena, running, f).text
+                              : NULL;
+
+        if (why != NULL && why != ha_spread_risk) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Does a fix let requests arrive, or change an outcome such as a pause? */
+static bool changes_more_than_downtime(struct ha_waypoint *from, struct ha_waypoint *to)
+{
+    if (to->variant.refusal != NULL || ha_lint_unreachable(&from->lint) != NULL) {
+        return true;
+    }
+    const struct ha_outcomes before = ha_waypoint_outcomes(from, from->lint.judged);
+    const struct ha_outcomes after = ha_waypoint_outcomes(to, to->lint.judged);
+
+    return ha_outcomes_first_difference(&before, &after) != HA_N_OUTCOMES;
+}
+
 /* The fix is measured together with the other free fixes, because two may gain only
  * together: a zone outage is tolerated only when the API and etcd are both spread. A
  * fix that it makes needless is left out on both sides, or each would seem to gain
  * nothing. */
-bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
-                               const struct ha_step *fix)
+bool ha_fix_is_minor(struct ha_path *path, struct ha_waypoint *at,
+                     const struct ha_step *fix)
 {
-    if (ha_step_migration(&path->all->arena, path, fix) == NULL) {
+    const bool migrates = ha_step_migration(&path->all->arena, path, fix) != NULL;
+
+    if (!migrates && !is_risky(path, fix)) {
         return false;
     }
     if (is_known_minor(path, at, fix)) {
@@ -109,6 +144,9 @@ bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
     struct ha_waypoint *from = at;
     struct ha_waypoint *to = ha_waypoint_after(path->all, at, fix->own_words, NULL);
 
+    if (!migrates && changes_more_than_downtime(from, to)) {
+        return false;
+    }
     ha_offers_list(&offers, HA_OFFER(fixes));
     for (const struct ha_step *other = offers.first; other != NULL;
          other = other->next) {

@@ -63,6 +63,9 @@ static bool comes_before(const struct ha_step *step, const struct ha_step *other
     if (step->is_needed && ha_step_is_free(step) != ha_step_is_free(other)) {
         return ha_step_is_free(other); /* a size comes first, as in a comparison */
     }
+    if (other->is_key && !ha_step_is_free(other) && step->is_key) {
+        return false; /* It may need the paid step, as a spread needs volumes. */
+    }
     return step->saved_s.value > CLEARLY_MORE * fmax(other->saved_s.value, 0);
 }
 

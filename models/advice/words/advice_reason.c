@@ -51,6 +51,10 @@ const char *ha_choice_words(const struct ha_decision *d, struct sim_arena *arena
     const char *among =
         *demands != '\0' ? sim_arena_printf(arena, " that %s", demands) : "";
 
+    if (d->choice.cramped != NULL) {
+        among = sim_arena_printf(arena, "%s %s keeps today's headroom", among,
+                                 *among != '\0' ? "and" : "that");
+    }
     switch (d->choice.reason) {
     case HA_ADVICE_MEETS:
         return sim_arena_printf(arena, "the %s%s", cheapest, among);
@@ -95,6 +99,11 @@ const char *ha_benefit_words(const struct ha_decision *d, const struct ha_summar
             return "Spot nodes alone are not recommended: all may be reclaimed for "
                    "days, which the figures leave out.";
         }
+    }
+    if (d->choice.cramped != NULL) {
+        return sim_arena_printf(
+            d->arena, "Choosing %s would give up today's headroom for %s.",
+            d->choice.cramped, ha_failure_words(d->choice.lost_headroom));
     }
     const char *tiebreak = ha_tiebreak_words(d);
 

@@ -135,7 +135,8 @@ struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decisio
         return (struct ha_hinted){sim_arena_printf(arena, ": %s", gain),
                                   ha_capital(arena, gain)};
     }
-    gain = step->is_key ? "" : sim_arena_printf(arena, ": %s", gain);
+    gain = step->is_key ? step_price_words(arena, step)
+                        : sim_arena_printf(arena, ": %s", gain);
     return (struct ha_hinted){
         sim_arena_printf(arena, ", to tolerate %s%s", failure, gain),
         sim_arena_printf(arena, "Tolerates %s%s", failure, gain)};
