@@ -3,10 +3,15 @@
  * The estimator of sim/shortage.h has short histories, forced failures and weights. The
  * reference has none of these: it counts the losses in plain histories of ten years,
  * after a year of warm-up. That takes ten CPU minutes, so its counts are recorded.
+ *
+ * Each design is judged by itself, for the coverage of its intervals and for the bias
+ * of its mean. A plain count of a hundred is known only to a tenth, so the bias of all
+ * designs together is judged too, which is far sharper.
  */
 #include "tests/soak/quorums.h"
 
 #include <gsl/gsl_statistics_double.h>
+#include <math.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,9 +24,12 @@
 #define HISTORY_YEARS 10
 #define MOST_SEEDS    100
 #define FIRST_SEED    2001 /* Lower seeds were used to tune the estimator. */
-#define LEAST_COVERED 0.93
-#define D             "configs/designs/"
-#define N_ROWS        (sizeof(rows) / sizeof(*rows))
+/* A bias is the logarithm of the mean estimate over the plain rate. It may exceed its
+ * limit by three standard errors. One printed digit hides the limit of a design. */
+#define MOST_BIAS        0.1
+#define MOST_COMMON_BIAS 0.05
+#define D                "configs/designs/"
+#define N_ROWS           (sizeof(rows) / sizeof(*rows))
 
 static const struct row {
     const char *label;
@@ -40,7 +48,10 @@ static const struct row {
     {"embedded etcd, uneven zones",
      {D "embedded-etcd.yaml", "configs/hosts/uneven-zones.yaml"},
      3,
-     20000}};
+     20000},
+    /* The estimator was not tuned on the designs from here on. */
+    {"embedded etcd, 4 members", {D "embedded-etcd.yaml"}, 4, 4000},
+    {"kubeadm, 7 nodes in 3 zones", {D "kubeadm-7-nodes-3-zones.yaml"}, 0, 30000}};
 
 static struct subject {
     struct ha_target target;
@@ -120,15 +131,21 @@ static void estimate(void *context, unsigned worker, uint64_t item, unsigned pla
     s->found[item] = sim_shortages_of(&s->model, &s->margin, &study);
 }
 
-/* Prints a row of the table, and returns how many of its n intervals cover. */
-static unsigned report(const struct row *row, const char *recorded, unsigned n)
+static bool is_biased(struct soak_bias bias, double most)
+{
+    return !(fabs(bias.value) <= most + 3 * bias.se);
+}
+
+/* Prints a row of the table, and returns true if its n estimates pass. */
+static bool report(const struct row *row, const char *recorded, unsigned n,
+                   struct soak_bias *bias)
 {
     char *rest = NULL;
     const double n_losses = strtod(recorded, &rest);
     const double years = strtod(rest, NULL);
     const double plain = n_losses / years;
+    double value[MOST_SEEDS];
     double span[MOST_SEEDS];
-    double mean = 0;
     double n_events = 0;
     unsigned n_covered = 0;
     unsigned n_near = 0;
@@ -141,41 +158,69 @@ static unsigned report(const struct row *row, const char *recorded, unsigned n)
 
         n_covered += e.low <= plain && plain <= e.high;
         n_near += e.value >= plain / 2 && e.value <= 2 * plain;
+        value[i] = e.value;
         span[i] = e.high / e.low;
-        mean += e.value / n;
         n_events += (double)subject.found[i].n_events / n;
     }
-    printf("| %s | %.0f in %.0f yr | %.3g yr | %.3g yr | %u | %u | %.1f | %.0f,000 |\n",
-           row->label, n_losses, years, 1 / plain, 1 / mean, n_covered, n_near,
-           gsl_stats_median(span, 1, n), n_events / 1000);
     ha_target_release(&subject.target);
-    return n_covered;
+
+    const double mean = gsl_stats_mean(value, 1, n);
+
+    bias->value = log(mean / plain);
+    bias->se = sqrt(gsl_stats_variance(value, 1, n) / n / (mean * mean) + 1 / n_losses);
+
+    const struct soak_verdict verdict =
+        soak_judge(n_covered, n, is_biased(*bias, MOST_BIAS));
+
+    printf(
+        "| %s | %.0f in %.0f yr | %.3g yr | %.3g yr | %+.2f ± %.2f | %u | %u | %.1f | "
+        "%.0f,000 | %s |\n",
+        row->label, n_losses, years, 1 / plain, 1 / mean, bias->value, bias->se,
+        n_covered, n_near, gsl_stats_median(span, 1, n), n_events / 1000, verdict.text);
+    return verdict.passes;
+}
+
+static void print_head(unsigned n)
+{
+    printf("\n## Losses of the quorum\n\n"
+           "Each design is estimated with %u seeds and the shipped failure rates, and "
+           "compared with the losses in a long plain simulation (`make references`). "
+           "The width of an interval is its upper end divided by its lower end.\n\n"
+           "- Bias: the natural logarithm of the mean estimated rate over the plain "
+           "rate, with the standard error of both. A row fails beyond %g plus three "
+           "standard errors.\n"
+           "- Covering: the number of intervals that contain the plain rate. ",
+           n, MOST_BIAS);
+    soak_print_rule(n);
+    printf(
+        "\n| design | plain losses | plain: once in | mean estimate: once in | bias | "
+        "covering | within a factor of 2 | median width | events | passes |\n"
+        "|---|---|---|---|---|---|---|---|---|---|\n");
 }
 
 bool soak_quorums(uint64_t seeds)
 {
     const unsigned n = seeds < MOST_SEEDS ? (unsigned)seeds : MOST_SEEDS;
-    const unsigned n_all = n * (unsigned)N_ROWS;
+    const size_t n_rows = N_ROWS;
     FILE *file = fopen(RECORDED, "r");
-    unsigned n_covered = 0;
+    struct soak_bias common = {0, 0};
+    bool all_hold = true;
     char line[256];
 
     SIM_CHECK(file != NULL);
-    printf("\n## Losses of the quorum\n\n"
-           "Each design is estimated with %u seeds and the shipped failure rates, and "
-           "compared "
-           "with the losses in a long plain simulation (`make references`). The width "
-           "of an "
-           "interval is its upper end divided by its lower end.\n\n"
-           "| design | plain losses | plain: once in | mean estimate: once in | "
-           "covering | within a factor of 2 | "
-           "median width | events |\n|---|---|---|---|---|---|---|---|\n",
-           n);
-    for (size_t i = 0; i < N_ROWS && fgets(line, sizeof(line), file) != NULL; i++) {
-        n_covered += report(&rows[i], line, n);
+    print_head(n);
+    for (const struct row *row = rows; row < rows + n_rows; row++) {
+        const char *recorded = fgets(line, sizeof(line), file);
+        struct soak_bias own;
+
+        SIM_CHECK(recorded != NULL);
+        all_hold = report(row, recorded, n, &own) && all_hold;
+        common.value += own.value / (double)n_rows;
+        common.se = hypot(common.se, own.se / (double)n_rows);
     }
     (void)fclose(file);
-    printf("\n%u of %u intervals contain the plain rate; at least %.0f%% must.\n",
-           n_covered, n_all, 100 * LEAST_COVERED);
-    return n_covered >= LEAST_COVERED * n_all;
+    printf("\nThe mean bias of all designs is %+.2f ± %.2f. It fails beyond %g plus "
+           "three standard errors.\n",
+           common.value, common.se, MOST_COMMON_BIAS);
+    return all_hold && !is_biased(common, MOST_COMMON_BIAS);
 }
