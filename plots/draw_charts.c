@@ -37,7 +37,7 @@ static bool fill(const void *data, struct plot_chart *chart)
         return false;
     }
     if (s->kind->is_backup) {
-        plot_designs_foot(&s->designs, chart);
+        plot_designs_foot(&s->designs, chart, NULL);
     }
     return s->kind->fill(&s->designs, chart);
 }

@@ -4,18 +4,27 @@
  * factors of a hundred, so the scale is logarithmic, and a row has a dot instead of a
  * bar. A line shows its interval. A bound has no dot, but a dotted line that begins at
  * it and has no end.
+ *
+ * A loss may be a second between two drains, or hours in a zone outage. So each row
+ * also has the median length and the main cause. A last row shows the outages that the
+ * others leave out, because they take every size.
  */
 #include <math.h>
 
 #include "models/advice/words/quorum_words.h"
 #include "models/analysis/quorum_losses.h"
+#include "models/infra/cause_words.h"
 #include "plots/shown_designs.h"
 #include "plots/slide_table.h"
 
-#define HEADING_PX  34
-#define MOST_ROW_PX 76
-#define DOT_PX      14
-#define OPEN_PX     36 /* beyond the end of the scale, for a bound */
+#define HEADING_PX    46
+#define MOST_ROW_PX   76
+#define DOT_PX        14
+#define OPEN_PX       36  /* beyond the end of the scale, for a bound */
+#define FIGURE_X      660 /* The figure and the length end here, and the cause begins. */
+#define LENGTH_X      760
+#define CAUSE_X       780
+#define PHONE_LINE_PX 18
 
 struct scale {
     double left, right; /* in pixels */
@@ -56,18 +65,53 @@ static void put_mark(struct plot_chart *chart, struct scale scale,
     }
 }
 
-/* On a phone, the mark stands below the texts. The last row has the scale below it. */
-static void put_row(struct plot_chart *chart, const struct plot_designs *designs,
-                    struct scale scale, const struct ha_table_row *r, double height_px)
+/* One row of the picture, with its texts. */
+struct line {
+    const struct ha_table_row *r;
+    const char *tag, *cause;
+    bool is_last; /* It has the scale below it. */
+};
+
+/* On a phone, the length and the cause share a line below the name. */
+static void put_texts(struct plot_chart *chart, struct line line, struct plot_font font,
+                      double y, double below_y)
 {
-    const struct ha_summary *s = designs->decision->summary;
+    const double edge = chart->margin + PLOT_PAD_PX;
+    const double median_s = line.r->row->losses.median_s;
+    const struct ha_text length =
+        median_s > 0 ? ha_about(median_s, 2) : (struct ha_text){"-"};
+    struct plot_font small = {.size = chart->small_px};
+
+    font.align = PLOT_RIGHT;
+    plot_label(chart, chart->shape == PLOT_PHONE ? chart->width - edge : FIGURE_X, y,
+               font, ha_quorum_cell(line.r).s);
+    if (chart->shape == PLOT_PHONE) {
+        plot_label(chart, edge, below_y, small,
+                   median_s > 0
+                       ? plot_words("median %s; mainly %s", length.s, line.cause).s
+                       : line.cause);
+        return;
+    }
+    const struct plot_lines cause =
+        plot_wrap(line.cause, small, chart->width - edge - CAUSE_X, 2);
+
+    plot_label_lines(chart, CAUSE_X, y, small, &cause);
+    small.align = PLOT_RIGHT;
+    plot_label(chart, LENGTH_X, y, small, length.s);
+}
+
+/* On a phone, the mark stands below the texts. */
+static void put_row(struct plot_chart *chart, struct scale scale, struct line line,
+                    double height_px)
+{
+    const struct ha_table_row *r = line.r;
     const bool is_phone = chart->shape == PLOT_PHONE;
     const double edge = chart->margin + PLOT_PAD_PX;
-    const double below_px = is_phone ? DOT_PX + 8 : 0;
+    const double mark_px = DOT_PX + 8;
+    const double below_px = is_phone ? PHONE_LINE_PX + mark_px : 0;
     struct plot_cell name = {
-        .font = {.size = height_px == MOST_ROW_PX ? chart->text_px : chart->small_px,
-                 .is_bold = r->is_recommended},
-        .note = plot_tag_words(designs, r),
+        .font = {.size = chart->small_px, .is_bold = r->is_recommended},
+        .note = line.tag,
         .note_color = r->is_recommended ? CHART_GOOD : CHART_QUIET};
 
     name.lines =
@@ -79,15 +123,14 @@ static void put_row(struct plot_chart *chart, const struct plot_designs *designs
         plot_table_row(chart, height_px, r->is_recommended, r->name) - below_px / 2;
 
     plot_cell_put(chart, edge, y, &name);
-    name.font.align = PLOT_RIGHT;
-    plot_label(chart, chart->width - edge, y, name.font, ha_quorum_cell(r).s);
+    put_texts(chart, line, name.font, y, chart->top - below_px + PHONE_LINE_PX / 2.0);
     for (int power = 3; pow(10, power) > scale.least_years / 2; power--) {
         const double x = x_of(scale, pow(10, power));
-        const double line_px = is_phone ? below_px : height_px;
+        const double line_px = is_phone ? mark_px : height_px;
 
         plot_box_put(chart, (struct plot_box){x, chart->top - line_px, 1, line_px},
                      CHART_RULE, "grid", "");
-        if (r == s->row + s->n - 1) {
+        if (line.is_last && (scale.least_years > 0.005 || power % 2 != 0)) {
             plot_label(
                 chart, x, chart->top + 16,
                 (struct plot_font){chart->small_px, CHART_QUIET, PLOT_CENTER, false},
@@ -95,7 +138,33 @@ static void put_row(struct plot_chart *chart, const struct plot_designs *designs
         }
     }
     if (r->quorum_years > 0) {
-        put_mark(chart, scale, r, is_phone ? chart->top - below_px / 2 : y);
+        put_mark(chart, scale, r, is_phone ? chart->top - mark_px / 2 : y);
+    }
+}
+
+static void put_rows(struct plot_chart *chart, const struct plot_designs *designs,
+                     struct scale scale, struct ha_left_out left)
+{
+    const struct ha_summary *s = designs->decision->summary;
+    const double rate = left.per_year;
+    const struct ha_advice_row common = {.losses.per_year = {rate, rate, rate, true}};
+    const struct ha_table_row every = {
+        .row = &common, .name = "Every size", .quorum_years = rate > 0 ? 1 / rate : 0};
+    const uint32_t n = s->n + (rate > 0);
+
+    for (uint32_t i = 0; i < n; i++) {
+        const double room_px = plot_room_px(chart, PLOT_AXIS_PX) / (n - i);
+        struct line line = {&every, "not counted above", left.name, i + 1 == n};
+
+        if (i < s->n) {
+            const char *cause = ha_quorum_cause(s->row[i].row);
+
+            line.r = &s->row[i];
+            line.tag = plot_tag_words(designs, line.r);
+            line.cause = cause != NULL ? ha_cause_plural(cause) : "-";
+        }
+        put_row(chart, scale, line,
+                chart->shape == PLOT_SLIDE ? fmin(room_px, MOST_ROW_PX) : 3 * DOT_PX);
     }
 }
 
@@ -103,7 +172,8 @@ bool plot_chart_quorum(const struct plot_designs *designs, struct plot_chart *ch
 {
     const struct ha_summary *s = designs->decision->summary;
     struct scale scale = chart->shape == PLOT_PHONE ? (struct scale){44, 330, 1}
-                                                    : (struct scale){310, 730, 1};
+                                                    : (struct scale){240, 510, 1};
+    const struct ha_left_out left = ha_quorum_left_out(s);
     struct sim_arena arena;
 
     if (s->column[HA_COLUMN_QUORUM].rank == HA_RANK_ABSENT) {
@@ -112,10 +182,11 @@ bool plot_chart_quorum(const struct plot_designs *designs, struct plot_chart *ch
     sim_arena_init(&arena);
     plot_title(chart, ha_quorum_title(&arena, s), ha_quorum_subtitle(&arena, s));
     sim_arena_clear(&arena);
-    plot_foot(chart, "Lines are 95% confidence intervals. Outages that stop every "
-                     "design, such as a region's, are left out.");
+    plot_foot(chart, "Lines are 95% confidence intervals. A loss counts however brief "
+                     "it is, but an election is none.");
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        while (r->row->losses.per_year.high * scale.least_years > 1) {
+        while (fmax(r->row->losses.per_year.high, left.per_year) * scale.least_years >
+               1) {
             scale.least_years /= 10;
         }
     }
@@ -123,12 +194,13 @@ bool plot_chart_quorum(const struct plot_designs *designs, struct plot_chart *ch
     chart->top += HEADING_PX;
     plot_table_heading(chart, scale.left, PLOT_LEFT, chart->width,
                        "Years between two losses of the quorum");
-    for (uint32_t i = 0; i < s->n; i++) {
-        const double room_px = plot_room_px(chart, PLOT_AXIS_PX) / (s->n - i);
-
-        put_row(chart, designs, scale, &s->row[i],
-                chart->shape == PLOT_SLIDE ? fmin(room_px, MOST_ROW_PX) : 3 * DOT_PX);
+    if (chart->shape != PLOT_PHONE) {
+        plot_table_heading(chart, FIGURE_X, PLOT_RIGHT, chart->width, "Once in");
+        plot_table_heading(chart, LENGTH_X, PLOT_RIGHT, LENGTH_X - FIGURE_X,
+                           "Median length");
+        plot_table_heading(chart, CAUSE_X, PLOT_LEFT, chart->width, "Main cause");
     }
+    put_rows(chart, designs, scale, left);
     chart->top += PLOT_AXIS_PX;
     plot_table_end(chart);
     chart->has_finding = true;

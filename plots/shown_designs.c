@@ -58,18 +58,24 @@ const char *plot_advised_words(const struct plot_designs *d)
                : "the current design";
 }
 
-/* The range of the real downtime gives way if the slide already has many words. */
-void plot_designs_foot(const struct plot_designs *d, struct plot_chart *chart)
+/* If the slide has many words already, the range of the real downtime gives way. The
+ * basis of the figures does so only for the notes. */
+void plot_designs_foot(const struct plot_designs *d, struct plot_chart *chart,
+                       const char *notes)
 {
     struct sim_arena arena;
 
     sim_arena_init(&arena);
-    const char *basis = ha_basis_words(&arena, d->decision);
-    const char *whole = ha_join(
-        &arena, basis, ha_range_words(&arena, d->decision->summary, d->advised));
+    const char *foot = ha_join(&arena, notes, ha_basis_words(&arena, d->decision));
+    const char *whole =
+        ha_join(&arena, foot, ha_range_words(&arena, d->decision->summary, d->advised));
 
-    plot_foot(chart,
-              chart->n_words + plot_count_words(whole) <= MOST_WORDS ? whole : basis);
+    if (chart->n_words + plot_count_words(whole) <= MOST_WORDS) {
+        foot = whole;
+    } else if (notes != NULL && chart->n_words + plot_count_words(foot) > MOST_WORDS) {
+        foot = notes;
+    }
+    plot_foot(chart, foot);
     sim_arena_clear(&arena);
 }
 

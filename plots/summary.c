@@ -94,8 +94,7 @@ static struct plot_cell cell_of(const struct table *t, const struct ha_table_row
     const bool is_fault = r->cell[k].tone == HA_TONE_FAULT;
     struct plot_cell cell = {.font = font_of(t, r),
                              .note_color = is_fault ? CHART_BAD_INK : CHART_QUIET};
-    const char *text =
-        r->cell[k].text[k == HA_COLUMN_COST ? HA_FORM_LONG : HA_FORM_SHORT];
+    const char *text = r->cell[k].text[HA_FORM_SHORT];
 
     if (t->style.has_notes && k == HA_COLUMN_DOWNTIME) {
         cell.note = r->availability;
@@ -158,14 +157,19 @@ static void put_downtime(const struct table *t, const struct ha_table_row *r, do
 
 /* ---- measuring ---- */
 
-/* Returns the width that a column needs, with the gap before it. */
-static double measure_column(const struct table *t, enum ha_column_kind k)
+/* Returns the width that a column needs, with the gap before it. A `sample` that is not
+ * NULL stands for its cells. */
+static double measure_column(const struct table *t, enum ha_column_kind k,
+                             const char *sample)
 {
     double px = 0;
 
     for (const struct ha_table_row *r = t->s->row; r < t->s->row + t->s->n; r++) {
-        const struct plot_cell cell = cell_of(t, r, k);
+        struct plot_cell cell = cell_of(t, r, k);
 
+        if (sample != NULL) {
+            cell.lines = plot_wrap(sample, cell.font, CHART_WIDTH, 1);
+        }
         px = fmax(px, k == HA_COLUMN_DOWNTIME ? LEAST_BAR_PX + 6 + cell.lines.width_px
                                               : plot_cell_px(t->chart, &cell));
     }
@@ -189,13 +193,14 @@ static void share_width(struct table *t)
         if (t->s->column[k].rank > HA_RANK_DETAIL &&
             !(k == HA_COLUMN_AVAILABILITY && t->style.has_notes)) {
             space.width[k][HA_FORM_SHORT] = space.width[k][HA_FORM_LONG] =
-                measure_column(t, k);
+                measure_column(t, k, t->s->column[k].sample);
         }
     }
     const struct ha_table_layout layout = ha_fit_table(t->s, &space);
 
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
-        t->column_px[k] = space.width[k][layout.form[k]];
+        t->column_px[k] =
+            space.width[k][layout.form[k]] > 0 ? measure_column(t, k, NULL) : 0;
         n_columns += t->column_px[k] > 0;
         spare_px -= t->column_px[k];
     }
@@ -413,7 +418,7 @@ bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *c
                    lead != NULL ? lead->title
                                 : ha_capital(&arena, d->summary->brief_action),
                    lead != NULL ? lead->subtitle : ha_subtitle_words(&arena, d));
-        plot_designs_foot(designs, chart);
+        plot_designs_foot(designs, chart, ha_table_notes(&arena, d));
     } else {
         snprintf(chart->headline, sizeof(chart->headline), "%s", d->summary->headline);
     }

@@ -11,6 +11,7 @@
 #include <math.h>
 
 #include "cli/views/outcomes_json.h"
+#include "models/advice/words/quorum_words.h"
 #include "models/advice/words/slide_figures.h"
 #include "models/advice/words/decision_words.h"
 #include "models/drills/failover_phases.h"
@@ -60,14 +61,24 @@ static json_t *quorum_tree(const struct ha_advice_row *row)
 {
     const struct ha_quorum quorum = ha_quorum_of(&row->finding);
 
-    return quorum.n_quorums != 1
-               ? json_null()
-               : json_pack("{s:o, s:i, s:i, s:o}", "program",
-                           cli_json_text(quorum.program->name), "members",
-                           (int)quorum.n_members, "may_lose", (int)quorum.n_may_lose,
-                           "losses_per_year",
-                           cli_json_estimate(row->losses.per_year, 1,
-                                             row->finding.result->confidence));
+    if (quorum.n_quorums != 1) {
+        return json_null();
+    }
+    const bool is_known = row->losses.per_year.is_known;
+    const struct ha_common_outages common =
+        ha_common_outages_of(&row->finding.target->design);
+    json_t *tree = json_pack(
+        "{s:o, s:i, s:i, s:o}", "program", cli_json_text(quorum.program->name),
+        "members", (int)quorum.n_members, "may_lose", (int)quorum.n_may_lose,
+        "losses_per_year",
+        cli_json_estimate(row->losses.per_year, 1, row->finding.result->confidence));
+
+    cli_json_set(tree, "median_loss_s",
+                 number_if(is_known && row->losses.median_s > 0, row->losses.median_s));
+    cli_json_set(tree, "main_cause", cli_json_text_or_null(ha_quorum_cause(row)));
+    cli_json_set(tree, "left_out_per_year",
+                 number_if(is_known, common.region_per_year + common.network_per_year));
+    return tree;
 }
 
 static json_t *causes_tree(struct ha_main_causes causes)

@@ -70,7 +70,10 @@ static struct ha_table_layout fit(const struct cli_advice_screen *s)
             double width = wrap(s->screen.doc, c->heading.text[form], LEAST_HEAD).width;
 
             for (uint32_t i = 0; i < summary->n; i++) {
-                width = fmax(width, ha_text_width(summary->row[i].cell[k].text[form]));
+                const char *text = summary->row[i].cell[k].text[form];
+
+                width =
+                    fmax(width, ha_text_width(c->sample != NULL ? c->sample : text));
             }
             space.width[k][form] = width + CLI_SCREEN_GAP;
         }

@@ -12,6 +12,7 @@
 #include "models/analysis/cause_ranking.h"
 #include "models/design/reading_words.h"
 #include "models/design/service_needs.h"
+#include "models/design/sites.h"
 #include "models/workloads/quorum.h"
 
 struct voters {
@@ -84,19 +85,36 @@ struct ha_quorum ha_quorum_of(const struct ha_finding *f)
                                  : (struct ha_quorum){.n_quorums = quorum.n_quorums};
 }
 
+bool ha_cause_is_common(const char *name)
+{
+    const enum ha_fm mode = ha_cause_mode(name);
+
+    return ha_cause_is_shared(name) || mode == HA_FM_BAD_ROLLOUT ||
+           mode == HA_FM_BAD_RELEASE || mode == HA_FM_STORE_FULL;
+}
+
+/* A zone outage spreads only if the catalogue has region outages at all. */
+struct ha_common_outages ha_common_outages_of(const struct ha_design *design)
+{
+    const struct ha_catalog *c = &design->catalog;
+    const double own = ha_catalog_rate_per_year(c, HA_PARAM_REGION_DATAPLANE_RATE);
+
+    return (struct ha_common_outages){
+        own > 0 ? own + ha_sites_spread_per_year(design) : 0,
+        ha_catalog_rate_per_year(c, HA_PARAM_REGION_NET_INCIDENT_RATE)};
+}
+
 bool ha_quorum_model(const struct ha_finding *f, struct sim_arena *arena,
                      struct sim_model *model, struct sim_margin *margin)
 {
     const struct ha_target *target = f->target;
     const struct ha_program *quorum = ha_quorum_of(f).program;
-    struct ha_model_options options = {.causes_off = HA_FM_BIT(BAD_ROLLOUT) |
-                                                     HA_FM_BIT(BAD_RELEASE) |
-                                                     HA_FM_BIT(STORE_FULL)};
+    struct ha_model_options options = {.causes_off = 0};
     struct voters *voters = sim_arena_alloc(arena, sizeof(*voters));
     struct sim_err ignored;
 
     for (int fm = 0; fm < HA_N_FMS; fm++) {
-        options.causes_off |= (uint64_t)ha_cause_is_shared(ha_fm_row[fm].title) << fm;
+        options.causes_off |= (uint64_t)ha_cause_is_common(ha_fm_row[fm].title) << fm;
     }
     if (quorum == NULL || quorum->is_file || target->regions != NULL ||
         ha_vcluster_model(&target->design, &options, arena, model, &ignored) != 0) {

@@ -19,7 +19,21 @@ struct ha_quorum {
 
 struct ha_quorum ha_quorum_of(const struct ha_finding *f);
 
-/* Makes a model of the design without the causes that stop every design, and the margin
+/* Returns true if this cause is common to all sizes. The estimate of the losses leaves
+ * exactly these causes out. A zone outage is none of them, even if there is only one
+ * zone: it may spare some members, and a design with more zones tolerates it. */
+bool ha_cause_is_common(const char *name);
+
+/* Says how often a year those common causes strike that take all members down. The
+ * others, such as failed changes, stop the service while its members still vote. */
+struct ha_common_outages {
+    double region_per_year, network_per_year;
+};
+
+/* These rates follow from the catalogue, and are not simulated. */
+struct ha_common_outages ha_common_outages_of(const struct ha_design *design);
+
+/* Makes a model of the design without the common causes, and the margin
  * of its only quorum. Both live in the arena. Returns false without such a quorum, for
  * a file such as SQLite, and for several regions. Of `f`, the result is not read. */
 bool ha_quorum_model(const struct ha_finding *f, struct sim_arena *arena,

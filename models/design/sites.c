@@ -151,6 +151,13 @@ uint32_t ha_sites_count_spreading(const struct ha_design *design, uint32_t n_zon
     return n_zones > 1 || is_cloud ? n_zones : 0;
 }
 
+double ha_sites_spread_per_year(const struct ha_design *design)
+{
+    return ha_sites_count_spreading(design, design->host.n_zones) *
+           ha_catalog_rate_per_year(&design->catalog, HA_PARAM_ZONE_MAJOR_RATE) *
+           ha_catalog_probability(&design->catalog, HA_PARAM_ZONE_ESCALATE_PROB);
+}
+
 /* One site alone that is not independent has no other to spread to. */
 static void lower_escalation(struct ha_design *design, uint32_t n_independent)
 {

@@ -13,6 +13,10 @@ int ha_sites_apply(struct ha_design *design, struct sim_err *err);
  * spreads to the region. */
 uint32_t ha_sites_count_spreading(const struct ha_design *design, uint32_t n_zones);
 
+/* Returns how often a year the outage of one of the host's zones spreads to its
+ * region. */
+double ha_sites_spread_per_year(const struct ha_design *design);
+
 /* Returns what the sites in which the host has nodes cost, in US dollars a month. */
 double ha_sites_usd_month(const struct ha_design *design);
 

@@ -79,9 +79,7 @@ static double spread_share(const struct ha_design *design)
 {
     const struct ha_catalog *c = &design->catalog;
     const double own = ha_catalog_rate_per_year(c, HA_PARAM_REGION_DATAPLANE_RATE);
-    const double spread = ha_sites_count_spreading(design, design->host.n_zones) *
-                          ha_catalog_rate_per_year(c, HA_PARAM_ZONE_MAJOR_RATE) *
-                          ha_catalog_probability(c, HA_PARAM_ZONE_ESCALATE_PROB);
+    const double spread = ha_sites_spread_per_year(design);
 
     return spread > 0 && design->host.regions == NULL ? spread / (own + spread) : 0;
 }

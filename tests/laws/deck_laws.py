@@ -151,15 +151,25 @@ def check_losses(text, row, rows):
 
 
 def check_quorum(page, rows):
-    """Each row has its own figure, and the title has that of the recommended row."""
-    rules = [box for box in block("quorum", "boxes") if box["kind"] == "rule"]
-    shown = [next(row for row in rows if row["title"] == rule["name"]) for rule in rules]
-    figures = sorted((text for text in page.body if text.left > 700
-                      and re.fullmatch(f"{LOSSES}|-", text.text)),
-                     key=lambda text: text.middle)
+    """Each row has its own figure and length, and the title has the figure of the recommended row.
+    The last row has the outages that the others leave out."""
+    names = [box["name"] for box in block("quorum", "boxes") if box["kind"] == "rule"]
+    assert names.pop() == "Every size", names
+    shown = [next(row for row in rows if row["title"] == name) for name in names]
+    *figures, common = sorted((text for text in page.body if 520 < text.left < 660
+                               and re.fullmatch(f"{LOSSES}|-", text.text)),
+                              key=lambda text: text.middle)
     assert len(figures) == len(shown) >= 2, page
     for text, row in zip(figures, shown):
         assert check_losses(text.text, row, rows) in ("", "-"), text
+        length, = [other.text for other in page.body
+                   if 660 <= other.left < 770 and abs(other.middle - text.middle) < 2]
+        assert (length == "-") == (row["quorum"]["median_loss_s"] is None), length
+        check_figures(length, {"median_loss_s": row["quorum"]["median_loss_s"]})
+    least = min(filter(None, (row["quorum"]["left_out_per_year"] for row in shown)))
+    exact = {"quorum": {"losses_per_year": {"estimate": least, "low": least, "high": least},
+                        "may_lose": 0}}
+    assert check_losses(common.text, exact, [exact]) == "", common
     titled = next((row for row in shown if row["recommended"]), shown[0])
     check_figures(check_losses(words(page.title), titled, rows), titled)
     check_figures(words(page.subtitle), rows)

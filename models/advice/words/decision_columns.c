@@ -6,6 +6,9 @@
  * A cell is a fault if it misses a requirement, or if a single failure causes an outage
  * that another row avoids. A node failure during a drain is two failures at once, so it
  * is a fault only if --survive asks for it.
+ *
+ * The question and the design choose the columns. The drills do not depend on the seed,
+ * but the estimates do. So a column of estimates is measured by a fixed sample text.
  */
 #include "models/advice/words/decision_columns.h"
 
@@ -88,7 +91,7 @@ static struct ha_table_cell risk_cell(const struct ha_decision *d,
     return toned(risk->text, ha_risk_is_none(risk) ? HA_TONE_FINE : HA_TONE_FAULT);
 }
 
-static bool are_all_licensed(const struct ha_summary *s)
+bool ha_all_need_licence(const struct ha_summary *s)
 {
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         if (r->row->licensed == NULL) {
@@ -139,11 +142,8 @@ static void fill_row(const struct ha_decision *d, const struct ha_summary *s,
             plain(TEXT("%s", ha_outcome_text(&row->outcomes, k).s));
     }
     cell[HA_COLUMN_COST] = plain(r->cost);
-    if (r->cost != NULL && row->licensed != NULL) {
+    if (r->cost != NULL && row->licensed != NULL && !ha_all_need_licence(s)) {
         cell[HA_COLUMN_COST] = plain(TEXT("%s + licence", r->cost));
-        if (are_all_licensed(s)) { /* It decides nothing then, and may give way. */
-            cell[HA_COLUMN_COST].text[HA_FORM_SHORT] = r->cost;
-        }
         cell[HA_COLUMN_COST].first = r->cost;
         cell[HA_COLUMN_COST].note = "+ licence";
     }
@@ -281,13 +281,15 @@ static void add_outcomes(const struct ha_decision *d, struct ha_summary *s)
 void ha_summary_add_columns(const struct ha_decision *d, struct ha_summary *s)
 {
     const struct ha_tolerance needed = d->demand.survive;
+    bool has_zones = false;
 
     SIM_CHECK(s->n > 0);
     memset(s->column, 0, sizeof(s->column));
     for (struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         fill_row(d, s, r);
+        has_zones |= r->row->finding.target->design.host.n_zones > 1;
         if (r->row->losses.per_year.is_known) {
-            add(s, HA_COLUMN_QUORUM, HA_RANK_VARIED, "Quorum lost once in");
+            add(s, HA_COLUMN_QUORUM, HA_RANK_ALWAYS, "Quorum lost once in");
         }
     }
     add_figures(d, s);
@@ -302,20 +304,26 @@ void ha_summary_add_columns(const struct ha_decision *d, struct ha_summary *s)
         add_failure(s, HA_COLUMN_DRAIN, needed.has_drain, "If a node fails in a drain");
         add_failure(s, HA_COLUMN_REGION, needed.loss == HA_SURVIVES_REGION,
                     "If a region fails");
+        if (has_zones && d->n_compared > 1 && !d->is_search && ha_sizes_differ(d)) {
+            s->column[HA_COLUMN_ZONE].rank = HA_RANK_ALWAYS;
+        }
     }
+    s->column[HA_COLUMN_AVAILABILITY].sample = "99.9999%";
+    s->column[HA_COLUMN_DOWNTIME].sample = "3 h 5 min";
+    s->column[HA_COLUMN_SLO].sample = "undecided";
+    s->column[HA_COLUMN_QUORUM].sample = "over 1,000 yr";
 }
 
 /* ---- fitting ---- */
 
 /* The columns are taken by rank in their short forms, until one does not fit. The space
- * that is left goes to the long forms, first to those that explain a risk or a
- * verdict. */
+ * that is left goes to the long forms, first to those that explain a risk. */
 struct ha_table_layout ha_fit_table(const struct ha_summary *s,
                                     const struct ha_table_space *space)
 {
-    static const enum ha_column_kind has_long_form[] = {
-        HA_COLUMN_ZONE, HA_COLUMN_DRAIN, HA_COLUMN_RTO,     HA_COLUMN_RPO,
-        HA_COLUMN_SLO,  HA_COLUMN_COST,  HA_COLUMN_DOWNTIME};
+    static const enum ha_column_kind has_long_form[] = {HA_COLUMN_ZONE, HA_COLUMN_DRAIN,
+                                                        HA_COLUMN_RTO, HA_COLUMN_RPO,
+                                                        HA_COLUMN_DOWNTIME};
     struct ha_table_layout layout = {{HA_FORM_NONE}};
     double used = 0;
     double wanted = 0;

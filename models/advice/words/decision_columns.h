@@ -36,10 +36,12 @@ enum ha_column_rank {
     HA_RANK_SAME,    /* A failure that has the same effect in all rows. */
     HA_RANK_OUTCOME, /* An outcome in which the rows differ. */
     HA_RANK_FAILURE, /* A failure whose outages differ only in length or risk. */
-    /* A failure that only some rows tolerate, an outcome that the varied setting
-     * changes, or the losses of the quorum. */
+    /* A failure that only some rows tolerate, or an outcome that the varied setting
+     * changes. */
     HA_RANK_VARIED,
-    HA_RANK_ALWAYS /* Availability, downtime, cost and the requirements. */
+    /* Availability, downtime, cost and the requirements. A comparison of sizes adds the
+     * losses of the quorum and, with several zones, a zone outage. */
+    HA_RANK_ALWAYS
 };
 
 enum ha_tone { HA_TONE_PLAIN, HA_TONE_FINE, HA_TONE_FAULT };
@@ -76,6 +78,9 @@ struct ha_table_space {
 
 /* Fills the summary's columns, and the cells of its rows. */
 void ha_summary_add_columns(const struct ha_decision *d, struct ha_summary *s);
+
+/* Returns true if every row needs a licence. The cells of the cost then omit it. */
+bool ha_all_need_licence(const struct ha_summary *s);
 
 /* Returns the columns of the highest ranks that fit. Those of HA_RANK_ALWAYS stay even
  * if they do not. */

@@ -10,6 +10,7 @@
 
 #include "models/advice/steps/step_migration.h"
 #include "models/advice/words/decision_words.h"
+#include "models/advice/words/quorum_words.h"
 #include "models/fleet/fleet_load.h"
 #include "models/inputs/input_range.h"
 #include "models/lint/finding_words.h"
@@ -130,7 +131,8 @@ static void add_input_warnings(struct list *f, const struct ha_summary *s,
         ha_fleet_drop_warning(&design);
     }
     for (uint32_t i = 0; i < design.n_warnings; i++) {
-        const char *text = ha_warning_words(f->arena, s, ha_brief_warning(&design, i));
+        const char *text = ha_warning_words(f->arena, s, ha_brief_warning(&design, i),
+                                            f->wishes.occasion == HA_FOR_GATE);
         const bool is_plain =
             r == s->recommended && design.warning_tag[i].brief[0] != '\0';
 
@@ -140,23 +142,26 @@ static void add_input_warnings(struct list *f, const struct ha_summary *s,
     }
 }
 
-/* A row can lose a comparison only because of how its input was read. The first such
- * warning is given in full, because it says what to type. */
-static void add_decisive_warning(struct list *f, const struct ha_summary *s)
+/* Another row can lose a comparison only because of how its input was read. The first
+ * such reason is given in full, because it says what to type. A lack of headroom is
+ * none: the head says if that has decided. */
+static void add_decisive_reason(struct list *f, const struct ha_summary *s)
 {
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         const struct ha_design *design = &r->row->finding.target->design;
 
         for (uint32_t i = 0; i < design->n_warnings; i++) {
+            const char *brief = ha_brief_warning(design, i);
+
             if (design->warning_tag[i].weight == HA_DECISIVE &&
+                design->warning_tag[i].kind != HA_NOTE_NO_ROOM &&
                 !design->warning_tag[i].is_unread_cluster &&
-                !ha_words_have(
-                    f->said,
-                    ha_warning_words(f->arena, s, ha_brief_warning(design, i)))) {
-                add(f, HA_LABEL_WARNING,
+                !ha_has_warning(s->asked, brief) &&
+                !ha_has_warning(s->recommended, brief)) {
+                add(f, HA_LABEL_WHY,
                     (struct ha_hinted){
-                        ha_warning_words(f->arena, s, design->warning[i]),
-                        ha_warning_words(f->arena, s, ha_brief_warning(design, i))});
+                        ha_warning_words(f->arena, s, design->warning[i], true),
+                        ha_warning_words(f->arena, s, brief, true)});
                 return;
             }
         }
@@ -188,9 +193,6 @@ static void add_warnings(struct list *f, const struct ha_decision *d)
         if (r == s->asked || f->wishes.occasion == HA_FOR_GATE) {
             add_input_warnings(f, s, r);
         }
-    }
-    if (!f->wishes.has_nodes) {
-        add_decisive_warning(f, s);
     }
 }
 
@@ -256,10 +258,15 @@ static void add_assumptions(struct list *f, const struct ha_decision *d)
     const char *rest = ha_join(f->arena, range, s->cost_basis);
     const char *brief = ha_notes_brief(f->arena, notes);
     const char *all = ha_notes_brief(f->arena, with_all_assumptions(f->arena, notes));
+    const char *text = ha_join(f->arena, brief, may_mislead ? rest : range);
+    const struct ha_store *store = s->row->row->finding.target->design.vcluster.store;
 
+    if (ha_licence_words(d) != NULL &&
+        !ha_words_have(f->said, ha_store_licence(store))) {
+        text = ha_join(f->arena, text, ha_licence_words(d));
+    }
     add(f, HA_LABEL_ASSUMPTIONS,
-        (struct ha_hinted){ha_join(f->arena, brief, may_mislead ? rest : range),
-                           ha_join(f->arena, all, rest)});
+        (struct ha_hinted){text, ha_join(f->arena, all, rest)});
 }
 
 struct ha_facts ha_facts_of(struct sim_arena *arena, const struct ha_decision *d,
@@ -274,6 +281,10 @@ struct ha_facts ha_facts_of(struct sim_arena *arena, const struct ha_decision *d
         }
         add_migrations(&f, d);
         add(&f, HA_LABEL_WHY, ha_unhinted(s->why));
+        if (!wishes.has_nodes) {
+            add_decisive_reason(&f, s);
+        }
+        add(&f, HA_LABEL_WHY, (struct ha_hinted){ha_left_out_words(arena, s), NULL});
         add(&f, HA_LABEL_FAILOVER, ha_unhinted(ha_failover_line(d, &wishes.layout)));
         add(&f, HA_LABEL_OPTION, ha_option_words(d, &wishes.layout));
     }

@@ -12,6 +12,7 @@
 
 #include "models/advice/words/decision_words.h"
 #include "models/analysis/cause_ranking.h"
+#include "models/analysis/quorum_losses.h"
 #include "models/design/reading_words.h"
 #include "models/infra/cause_words.h"
 
@@ -115,14 +116,6 @@ static bool is_large_enough(const struct ha_summary *s)
     return has_larger;
 }
 
-/* In a single zone, that zone's outage stops all replicas too. */
-static bool stops_all(const struct ha_target *target, const char *cause)
-{
-    return target->regions == NULL &&
-           (ha_cause_is_shared(cause) || (target->design.host.n_zones == 1 &&
-                                          ha_cause_mode(cause) == HA_FM_ZONE_MAJOR));
-}
-
 /* Returns the downtime that every row has from a cause that stops all its members. */
 static double common_s(const struct ha_summary *s, const char *cause)
 {
@@ -130,8 +123,9 @@ static double common_s(const struct ha_summary *s, const char *cause)
 
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         const struct ha_finding *f = &r->row->finding;
+        const bool stops_all = f->target->regions == NULL && ha_cause_is_common(cause);
 
-        least_s = fmin(least_s, stops_all(f->target, cause) ? ha_cause_s(f, cause) : 0);
+        least_s = fmin(least_s, stops_all ? ha_cause_s(f, cause) : 0);
     }
     return least_s;
 }

@@ -206,9 +206,16 @@ static const char *cost_basis(const struct ha_decision *d, const struct ha_summa
                                         : "Cost covers pods and volumes only.";
 }
 
+const char *ha_licence_words(const struct ha_decision *d)
+{
+    return d->has_prices && ha_all_need_licence(d->summary)
+               ? "Cost omits a required licence."
+               : NULL;
+}
+
 /* ---- warnings ---- */
 
-static bool has_warning(const struct ha_table_row *r, const char *warning)
+bool ha_has_warning(const struct ha_table_row *r, const char *warning)
 {
     const struct ha_design *design = &r->row->finding.target->design;
 
@@ -221,7 +228,7 @@ static bool has_warning(const struct ha_table_row *r, const char *warning)
 }
 
 const char *ha_warning_words(struct sim_arena *arena, const struct ha_summary *s,
-                             const char *warning)
+                             const char *warning, bool names_any_row)
 {
     const char *names = NULL;
     uint32_t n_rows = 0;
@@ -229,8 +236,11 @@ const char *ha_warning_words(struct sim_arena *arena, const struct ha_summary *s
 
     for (const struct ha_table_row *r = s->row; r < s->row + s->n && !r->is_by_hand;
          r++) {
+        if (!names_any_row && r != s->asked && r != s->recommended) {
+            continue;
+        }
         n_rows++;
-        if (has_warning(r, warning) && n_warned++ < MOST_NAMED) {
+        if (ha_has_warning(r, warning) && n_warned++ < MOST_NAMED) {
             names = sim_arena_printf(arena, "%s%s%s%s", names != NULL ? names : "",
                                      names != NULL ? "; " : "", ha_short(r->name, 40).s,
                                      r->is_current ? " (current)" : "");

@@ -70,10 +70,17 @@ const struct ha_step *ha_first_option(const struct ha_decision *d);
 struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
                                 const struct ha_step *step, enum ha_survives before);
 
-/* Returns a design's warning as a sentence. The sentence names the rows that have this
- * warning, unless all rows have it. */
+/* Returns true if the row's design has a warning with this brief form. */
+bool ha_has_warning(const struct ha_table_row *r, const char *warning);
+
+/* Returns a design's warning as a sentence. It speaks of the row that the user asks
+ * about and of the recommended one or, with `names_any_row`, of all rows. It names
+ * those that have this warning, unless all of them have it. */
 const char *ha_warning_words(struct sim_arena *arena, const struct ha_summary *s,
-                             const char *warning);
+                             const char *warning, bool names_any_row);
+
+/* Returns the sentence on a licence that all rows need, or NULL. */
+const char *ha_licence_words(const struct ha_decision *d);
 
 /* Returns a sentence such as "If a leader's node fails, the API pauses for 1.2 s; some
  * requests fail for about 50 s." A pause is left out if a step or a column of `layout`

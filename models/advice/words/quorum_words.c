@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "models/analysis/quorum_losses.h"
+#include "models/infra/cause_words.h"
 
 #define MOST_SPAN 10.0 /* of an interval whose estimate is printed */
 #define YEAR_DAYS (SIM_YEAR_S / 86400)
@@ -111,6 +112,61 @@ struct ha_text ha_quorum_cell(const struct ha_table_row *r)
     return text;
 }
 
+/* ---- what the figure counts ---- */
+
+const char *ha_quorum_cause(const struct ha_advice_row *row)
+{
+    return row->losses.per_year.is_known && row->losses.cause != SIM_NO_CAUSE
+               ? row->finding.target->model->cause[row->losses.cause]
+               : NULL;
+}
+
+/* Only the outages that every row has are common. */
+struct ha_left_out ha_quorum_left_out(const struct ha_summary *s)
+{
+    struct ha_common_outages least = {INFINITY, INFINITY};
+
+    if (s->column[HA_COLUMN_QUORUM].rank == HA_RANK_ABSENT) {
+        return (struct ha_left_out){.per_year = 0};
+    }
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        const struct ha_common_outages own =
+            ha_common_outages_of(&r->row->finding.target->design);
+
+        least.region_per_year = fmin(least.region_per_year, own.region_per_year);
+        least.network_per_year = fmin(least.network_per_year, own.network_per_year);
+    }
+    return (struct ha_left_out){least.region_per_year == 0 ? "network outages"
+                                : least.network_per_year == 0
+                                    ? "region outages"
+                                    : "region and network outages",
+                                least.region_per_year + least.network_per_year};
+}
+
+/* "once in 200 years", "once in over 30 days", "once a year". */
+static const char *once_words(struct sim_arena *arena, double years, bool is_bound)
+{
+    struct ha_text figure = ha_quorum_time(years, round);
+    char *gap = strchr(figure.s, ' ');
+    const char *unit = gap[1] == 'd' ? "day" : "year";
+
+    *gap = '\0';
+    if (strcmp(figure.s, "1") == 0) {
+        return TEXT("%sonce a %s", is_bound ? "less than " : "", unit);
+    }
+    return TEXT("once in %s%s %ss", is_bound ? "over " : "", figure.s, unit);
+}
+
+const char *ha_left_out_words(struct sim_arena *arena, const struct ha_summary *s)
+{
+    const struct ha_left_out left = ha_quorum_left_out(s);
+
+    return left.per_year > 0
+               ? TEXT("The quorum's column leaves out %s (%s).", left.name,
+                      once_words(arena, 1 / left.per_year, false))
+               : NULL;
+}
+
 /* ---- the slide ---- */
 
 static uint32_t size_of(const struct ha_table_row *r)
@@ -145,16 +201,55 @@ const char *ha_quorum_title(struct sim_arena *arena, const struct ha_summary *s)
     if (r->quorum_years == 0) {
         return NULL;
     }
-    struct ha_text figure = ha_quorum_cell(r);
+    const char *cause = ha_quorum_cause(r->row);
+    const char *lead = r->row->is_fixed ? "With the fixes, " : "";
+    const char *zones = zone_words(arena, s, r);
 
-    *strrchr(figure.s, ' ') = '\0';
-    return TEXT("%s%u member%s%s %s quorum once in %s %s%s",
-                r->row->is_fixed ? "With the fixes, " : "", size_of(r),
-                size_of(r) == 1 ? "" : "s", zone_words(arena, s, r),
-                size_of(r) == 1 ? "loses its" : "lose their", figure.s,
-                r->quorum_years < 1 ? "day" : "year",
-                strcmp(figure.s, "1") == 0 || strcmp(figure.s, "over 1") == 0 ? ""
-                                                                              : "s");
+    if (zones_of(r) == 1 && cause != NULL &&
+        (ha_cause_mode(cause) == HA_FM_ZONE_MAJOR ||
+         ha_cause_mode(cause) == HA_FM_ZONE_MINOR)) {
+        lead = r->row->is_fixed ? "Outages of the only zone decide: with the fixes, "
+                                : "Outages of the only zone decide: ";
+        zones = "";
+    }
+    return TEXT("%s%u member%s%s %s quorum %s", lead, size_of(r),
+                size_of(r) == 1 ? "" : "s", zones,
+                size_of(r) == 1 ? "loses its" : "lose their",
+                once_words(arena, r->quorum_years, r->has_quorum_bound));
+}
+
+static bool cuts_downtime(const struct ha_table_row *r, const struct ha_table_row *of)
+{
+    return r->row->downtime_s.value < (1 - HA_WORTH_FRAC) * of->row->downtime_s.value;
+}
+
+static bool is_rarer(const struct ha_table_row *r, const struct ha_table_row *than)
+{
+    return ha_quorum_losses_differ(r->row, than->row) &&
+           r->row->losses.per_year.value < than->row->losses.per_year.value;
+}
+
+/* Returns the smallest size that has the gain of `many` over `few`: nearly as little
+ * downtime, or else rarer losses. Without a gain, that is `many` itself. */
+static const struct ha_table_row *smallest_gainer(const struct ha_summary *s,
+                                                  const struct ha_table_row *few,
+                                                  const struct ha_table_row *many)
+{
+    const struct ha_table_row *least = many;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        const bool gains = cuts_downtime(many, few)
+                               ? cuts_downtime(r, few) && (!cuts_downtime(many, r) ||
+                                                           many->row->downtime_s.high >=
+                                                               r->row->downtime_s.low)
+                               : is_rarer(r, few);
+
+        if (gains && zones_of(r) == zones_of(few) && size_of(r) > size_of(few) &&
+            size_of(r) <= size_of(least)) {
+            least = r;
+        }
+    }
+    return least;
 }
 
 /* Compares the recommended size with the largest one in as many zones. If it is the
@@ -175,22 +270,20 @@ const char *ha_quorum_subtitle(struct sim_arena *arena, const struct ha_summary 
     if (few == many || size_of(few) == 0) {
         return NULL;
     }
+    many = smallest_gainer(s, few, many);
+
     const struct sim_estimate before = few->row->downtime_s;
     const struct sim_estimate after = many->row->downtime_s;
     const char *step = TEXT("Going from %u to %u members", size_of(few), size_of(many));
 
-    if (few->is_bound || many->is_bound ||
-        after.value < (1 - HA_WORTH_FRAC) * before.value) {
+    if (few->is_bound || many->is_bound || cuts_downtime(many, few)) {
         return after.high < before.low
                    ? TEXT("%s cuts the downtime from %s to %s a year.", step,
                           few->downtime, many->downtime)
                    : TEXT("%s is not shown to cut the downtime.", step);
     }
-    const bool is_rarer =
-        many->row->losses.per_year.high < few->row->losses.per_year.low;
-
     return TEXT("%s %s%s the downtime.", step,
-                is_rarer ? "makes a loss rarer, but " : "",
+                is_rarer(many, few) ? "makes a loss rarer, but " : "",
                 after.value > (1 + HA_WORTH_FRAC) * before.value ? "does not cut"
                                                                  : "hardly cuts");
 }

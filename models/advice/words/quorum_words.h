@@ -19,6 +19,21 @@ void ha_summary_add_quorum_figures(struct ha_summary *s);
  * has no estimate. */
 struct ha_text ha_quorum_cell(const struct ha_table_row *r);
 
+/* Returns the failure mode that causes most of a row's losses, as a result names it, or
+ * NULL if no loss was seen. */
+const char *ha_quorum_cause(const struct ha_advice_row *row);
+
+/* Describes the outages that take the quorum of every size, and that no cell counts. */
+struct ha_left_out {
+    const char *name; /* such as "region and network outages" */
+    double per_year;  /* It is 0 if there are none, or if no row has an estimate. */
+};
+
+struct ha_left_out ha_quorum_left_out(const struct ha_summary *s);
+
+/* Returns the sentence that names these outages and their frequency, or NULL. */
+const char *ha_left_out_words(struct sim_arena *arena, const struct ha_summary *s);
+
 /* These return the title and the subtitle of the slide. The title is NULL if no row has
  * an estimate, and the subtitle if all rows have one size. */
 const char *ha_quorum_title(struct sim_arena *arena, const struct ha_summary *s);

@@ -9,6 +9,7 @@
 
 #include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
+#include "models/advice/words/quorum_words.h"
 #include "models/design/reading_words.h"
 #include "sim/check.h"
 
@@ -132,10 +133,18 @@ const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision 
     const bool stays_frail = r->is_current && r->row->tolerates == HA_SURVIVES_NONE &&
                              r->row->judgement.all == HA_SLO_MISSED;
 
+    if (more == NULL && d->choice.cramped != NULL) {
+        more = d->summary->benefit;
+    }
     if (more == NULL && (verdict == NULL || stays_frail)) {
         more = d->summary->reason.plain;
     }
     return ha_join(arena, verdict, more);
+}
+
+const char *ha_table_notes(struct sim_arena *arena, const struct ha_decision *d)
+{
+    return ha_join(arena, ha_left_out_words(arena, d->summary), ha_licence_words(d));
 }
 
 /* The nodes are named only if all rows have as many of them. */

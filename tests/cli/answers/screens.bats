@@ -93,11 +93,12 @@ is_explained() {
     refute grep ^Option <<<"$out" # the table shows what five replicas tolerate
     out_has '-v gives the details, and --fix the patch.'
     is_explained
-    diff <(sed -nE 's/^([> ]) (.*[^ ])  +(99[.0-9]+)% +([0-9]+) min +([^ ].*[^ ])  +[a-z]* ?[0-9,]+ yr  +([^ ].*[^ ])  +[$]([0-9]+)$/\1|\2|\3|\4|\5|\6|\7/p' <<<"$out") \
+    diff <(sed -nE 's/^([> ]) (.*[^ ])  +(99[.0-9]+)% +([0-9]+) min +([^ ].*[^ ])  +[a-z]* ?[0-9,]+ yr  +([^ ].*[^ ])  +[$]([0-9]+)$/\1|\2|\3|\4|\5|\6|\7/p' <<<"${out// risk)/)}") \
         <(jq -r '.advice.summary.rows[] | [(if .recommended then ">" else " " end),
             .title + (if .current then " (current)" else "" end),
             (.availability * 1e6 | floor | tostring | .[:2] + "." + .[2:]),
-            (.downtime_min_per_year.estimate | round), .if_a_zone_fails.text, .if_a_node_fails_in_a_drain.text,
+            (.downtime_min_per_year.estimate | round), (.if_a_zone_fails.text | sub(" risk"; "")),
+            .if_a_node_fails_in_a_drain.text,
             (.cost_usd_per_month | round)] | join("|")' "$BATS_TEST_TMPDIR/all.json")
     jq -e '.advice.summary.rows | map(.title) == ["3 replicas", "3 replicas + fixes", "5 replicas + fixes"]
         and .[0].zone_outage_risk > 0 and .[1].zone_outage_risk == 0
@@ -127,7 +128,7 @@ is_explained() {
         --rto 15m --rpo 1m --years 20 --method crude
     fits
     grep -E '^  DESIGN .*(DOWNTIME/YR|PER YEAR) +(RTO )?15 MIN +RPO 1 MIN' <<<"$out"
-    grep -E '^> two active regions.* under [0-9]' <<<"$out" # no outage was seen
+    grep -E '^> two active.* under [0-9]' <<<"$out" # no outage was seen
     note Assumptions | grep 'Costs include all nodes of each region'
     is_explained
 }
@@ -154,6 +155,7 @@ Steps        1. Add the missing labelSelector to etcd (guide.yaml:60), to tolera
 Migration    If etcd runs already, first check that its volumes are spread over the zones.
 Why          With 3, 5 and 7 members, the quorum can lose 1, 2 and 3. More than 3 hardly cut the
              downtime: TIME/yr comes from causes that stop them all, mostly failed changes.
+             The quorum's column leaves out region and network outages (once in 9 years).
 Failover     If a leader's node fails, the API pauses for TIME; some requests fail for about TIME.
 Option       5 replicas (+$53/mo) would also stay up if a node fails in a drain (--survive drain).
 Assumptions  9 empty nodes in 3 zones; AWS failure rates. Real downtime may be TIME to TIME a year.
@@ -202,7 +204,8 @@ END
     echo 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}},
       statefulSet: {highAvailability: {replicas: 3}, persistence: {volumeClaim: {enabled: false}}}}' | file lost.yaml
     nines compare "$BATS_TEST_TMPDIR/lost.yaml" --vary lease=15,60 --years 2 --method crude
-    note Warning | grep 'It is risky to .* or to give the control plane a PodDisruptionBudget, because it replaces'
+    note Warning | grep 'It is risky to switch to the recommended design, because it replaces'
+    refute out_has PodDisruptionBudget # It has the same risk, and changes no figure.
     [ "$(note Warning | grep -o 'because it replaces' | wc -l)" = 1 ]
 }
 
@@ -270,7 +273,7 @@ END
     expect_code 0
     fits
     line 1 '^Recommendation: keep 3 replicas'
-    grep -E '^> 3 replicas.*%, met ' <<<"$out"
+    grep -E '^> 3 replicas.*  met ' <<<"$out"
     is_explained
 }
 

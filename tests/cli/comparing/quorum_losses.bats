@@ -75,6 +75,40 @@ setup() {
     "$root/tests/laws/own_figures.py" "$NINES" sizes 3 3
 }
 
+@test "law: five seeds give the same columns" {
+    "$root/tests/laws/own_figures.py" "$NINES" columns 9 9
+}
+
+# On premises, a region outage comes 0.03 times a year, and a network incident 0.3 times. A major
+# outage of the room comes 0.2 times a year, and lasts for 3 h in the median.
+@test "in one zone, the slide says that its outages decide, and what all sizes have besides" {
+    local left_out="The quorum's column leaves out region and network outages (once in 3 years)."
+
+    nines compare "$root/configs/designs/kubeadm-3-nodes-1-zone.yaml" --replicas 3,5 --survive drain \
+        --precision 30% --charts charts --export json=answer.json
+    out_has "$left_out"
+    pdftotext -f 1 -l 1 charts/slides.pdf - | grep -F "$left_out"
+    pdftotext -f 2 -l 2 -layout charts/slides.pdf quorum.txt
+    grep -F "Outages of the only zone decide" quorum.txt
+    [ "$(grep -cE ' [3-6] yr +[0-9] h.* zone outages' quorum.txt)" = 2 ]
+    grep -E ' 3 yr +-' quorum.txt
+    jq -e '[.advice.summary.rows[].quorum | select(.losses_per_year) | .main_cause == "zone outage"
+        and (.left_out_per_year - 0.33 | fabs) < 1e-9 and .median_loss_s > 3600 and .median_loss_s < 21600]
+        | length == 2 and all' answer.json
+}
+
+@test "the slide credits the smallest size with a gain, and a zone outage keeps its column" {
+    echo 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}' >one.yaml
+    echo '{apiVersion: nines/v1, kind: Host, zones: [a, b], nodePools: [{count: 3}]}' >two-zones.yaml
+    nines compare one.yaml -f two-zones.yaml --replicas 3,5 --slo 99.9 --precision 30% --charts charts
+    out_has "Recommendation: keep 1 replica"
+    out_has "IF A ZONE"
+    refute out_has "+ licence"
+    out_has "needs a vCluster Platform licence"
+    grep -F "Going from 1 to 3 members cuts the downtime" charts/quorum.svg
+    grep -F "a required licence" charts/summary.svg
+}
+
 @test "a recommended row has a rough downtime, and never an unknown one" {
     echo '{}' >defaults.yaml
     nines run defaults.yaml -f "$root/tests/data/histories/one-server.yaml" --catalog homelab
