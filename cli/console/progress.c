@@ -92,8 +92,10 @@ static void write_numbers(const struct cli_progress *p, double left_s, char *tex
         return;
     }
     if (latest->simulated_years > 0) {
-        fprintf(out, "%s %s", ha_count(latest->simulated_years).s,
-                p->year_s > 0 ? "years" : "done");
+        const struct ha_text count = ha_count(latest->simulated_years);
+        const char *years = strcmp(count.s, "1") == 0 ? "year" : "years";
+
+        fprintf(out, "%s %s", count.s, p->year_s > 0 ? years : "done");
     } else if (since(&p->began) >= 1) {
         fprintf(out, "%.0f s so far", floor(since(&p->began)));
     }
