@@ -170,8 +170,9 @@ static struct ha_judgement judge_loss(struct sim_arena *arena,
     const struct ha_requirements demand = {
         .survive = {loss->kind == HA_LOSE_ZONES ? HA_SURVIVES_ZONE : HA_SURVIVES_NODE,
                     loss->kind == HA_LOSE_NODE_IN_DRAIN}};
-    struct ha_drilled played = {
-        true, true, true, stays_up ? demand.survive.loss : HA_SURVIVES_NONE, stays_up};
+    struct ha_drilled played = {true, true, true,
+                                stays_up ? demand.survive.loss : HA_SURVIVES_NONE,
+                                .survives_drain = stays_up};
     const struct ha_case c = {.own = {target, &played, HA_SLO_OPEN},
                               .service = s->service[s->request.service],
                               .stop = s->request.stop};

@@ -24,7 +24,14 @@ static json_t *tree(const void *answer)
     const struct cli_run_answer *a = answer;
 
     json_t *root = cli_result_tree(&a->finding, a->effort);
+    const char *warning = a->decision->n > 0
+                              ? a->decision->row[a->decision->start].judgement.warning
+                              : NULL;
 
+    if (warning != NULL) {
+        cli_json_push(json_object_get(json_object_get(root, "design"), "warnings"),
+                      cli_json_text(warning));
+    }
     cli_json_set(root, "advice", cli_advice_tree(a->decision));
     cli_json_set(root, "fixed", cli_fixed_tree(a->decision));
     return root;

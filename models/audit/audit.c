@@ -231,6 +231,9 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
         .own.target = at->variant.target, .lint = lint, .space = row->space};
 
     row->input = ha_input_evidence_of(&a->arena, &c);
+
+    const char *scale_in = ha_scale_in_warning(&row->input, row->demand.survive);
+
     read_workloads(a, row, lint);
     for (uint32_t i = 0; i < lint->n; i++) {
         if (row->is_guest || row->workload[lint->finding[i].workload].is_needed) {
@@ -249,6 +252,9 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
         row->unread = COPY(design->reading->unread);
     }
     row->warnings = warnings_of(a, design);
+    if (scale_in != NULL) {
+        ha_words_add(&row->warnings, &a->arena, scale_in);
+    }
     if (row->unseen != NULL && row->n_doubts == 0) {
         ha_words_add(&row->warnings, &a->arena, row->unseen);
     }

@@ -151,6 +151,18 @@ static void judge_failures(struct ha_tolerance needed, const struct ha_evidence 
                   !input->is_unreachable;
 }
 
+const char *ha_scale_in_warning(const struct ha_input_evidence *input,
+                                struct ha_tolerance needed)
+{
+    if (needed.loss >= HA_SURVIVES_ZONE && input->zone_scale_in != NULL) {
+        return input->zone_scale_in;
+    }
+    if (needed.has_drain) {
+        return input->drain_scale_in;
+    }
+    return needed.loss > HA_SURVIVES_NONE ? input->node_scale_in : NULL;
+}
+
 struct ha_judgement ha_judge(const struct ha_requirements *demand,
                              const struct ha_evidence *e)
 {
@@ -168,6 +180,9 @@ struct ha_judgement ha_judge(const struct ha_requirements *demand,
     j.slo = verdict_for(j.slo_reason);
     j.loss = verdict_for(j.loss_reason);
     j.all = verdict_for(j.reason);
+    if (j.loss == HA_SLO_MET) {
+        j.warning = ha_scale_in_warning(&e->input, demand->survive);
+    }
     SIM_CHECK(j.suffices || j.loss != HA_SLO_MET);
     return j;
 }
@@ -206,6 +221,38 @@ static struct ha_objection find_luck(struct sim_arena *arena,
                              in_zones->title)};
     }
     return (struct ha_objection){HA_SURVIVES_NONE, NULL};
+}
+
+/* Appends the sentence on one workload, if it needs a larger minimum. */
+static void add_scale_in(struct sim_arena *arena, const char **text,
+                         const struct ha_workload *w, const char *where,
+                         uint32_t minimum)
+{
+    if (minimum > 0) {
+        *text =
+            sim_arena_printf(arena,
+                             "%s%sA scale-in from %u replicas can leave too many pods "
+                             "of %s %s. An autoscaler minimum of %u prevents that.",
+                             *text != NULL ? *text : "", *text != NULL ? " " : "",
+                             w->most_replicas, w->title, where, minimum);
+    }
+}
+
+static void find_scale_ins(struct sim_arena *arena, const struct ha_lint *lint,
+                           struct ha_input_evidence *e)
+{
+    for (uint32_t i = 0; i < lint->design->n_workloads; i++) {
+        const struct ha_workload *w = lint->design->workload[i];
+
+        if (w->most_replicas > 0 && ha_lint_is_needed(lint, w)) {
+            add_scale_in(arena, &e->zone_scale_in, w, "in one zone",
+                         lint->safe_minimum[i].zone);
+            add_scale_in(arena, &e->node_scale_in, w, "on one node",
+                         lint->safe_minimum[i].node);
+            add_scale_in(arena, &e->drain_scale_in, w, "on one node",
+                         lint->safe_minimum[i].drain);
+        }
+    }
 }
 
 /* Finding out reads the files again, and a sweep asks from many threads about the same
@@ -278,6 +325,7 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
     if (!ha_target_is_routed(target)) { /* else another region serves meanwhile */
         e.pods = ha_today_of(arena, lint, request, c->space, &e.pods_in_drain);
         e.luck = find_luck(arena, lint, &e.pods);
+        find_scale_ins(arena, lint, &e);
         if (ha_stops_syncing(target, lint->judged, HA_LOSE_ZONES, HA_ANY_ZONES)) {
             const bool is_by_node =
                 ha_stops_syncing(target, lint->judged, HA_LOSE_NODE, 0);

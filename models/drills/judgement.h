@@ -58,6 +58,8 @@ struct ha_judgement {
     enum ha_reason slo_reason, loss_reason;
     enum ha_reason reason; /* the reason for the verdict `all` */
     const char *why;       /* `loss_reason` as a clause; NULL if there is none */
+    /* A sentence on how a scale-in could undo a pass; NULL if it cannot. */
+    const char *warning;
     /* True if no other design is needed to tolerate the failures. Either this one
      * tolerates them, or the user only has to move a running Pod or complete the input.
      * The advice uses this flag, so that it never recommends more replicas just because
@@ -141,6 +143,8 @@ struct ha_input_evidence {
     /* Says why a node failure during a drain is tolerated only if the pods happen to be
      * placed well, or is NULL. */
     const char *drain_luck;
+    /* Sentences on how a scale-in could undo a pass of each failure; or NULL. */
+    const char *node_scale_in, *zone_scale_in, *drain_scale_in;
 };
 
 /* What the simulation and the drills found under one reading. */
@@ -171,6 +175,11 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
 
 struct ha_judgement ha_judge(const struct ha_requirements *demand,
                              const struct ha_evidence *evidence);
+
+/* Returns a sentence on how an autoscaler's scale-in could keep the design from
+ * tolerating the needed failures, or NULL. */
+const char *ha_scale_in_warning(const struct ha_input_evidence *input,
+                                struct ha_tolerance needed);
 
 /* Returns the largest failure that is still tolerated despite the objection. For
  * example, an objection about zones lowers HA_SURVIVES_ZONE to HA_SURVIVES_NODE. */

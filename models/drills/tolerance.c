@@ -50,6 +50,26 @@ uint32_t ha_placements_down(const struct ha_target *target, const char *service,
     return n_down;
 }
 
+struct sim_estimate ha_outage_risk(const struct ha_target *target, const char *service,
+                                   const volatile sig_atomic_t *stop,
+                                   enum ha_loss_kind kind, struct ha_drilled *known)
+{
+    struct ha_survival_request request = ha_survival_default(kind);
+    const uint32_t n_losses = kind == HA_LOSE_ZONES ? target->design.host.n_zones : 1;
+
+    request.stop = stop;
+    if (!known->risk[kind].is_known && target->has_design) {
+        const struct ha_stops stops = {
+            .n = n_losses * request.n_placements,
+            .n_stops = ha_placements_down(target, service, request)};
+
+        if (stops.n_stops <= stops.n) {
+            known->risk[kind] = ha_stops_share(&stops);
+        }
+    }
+    return known->risk[kind];
+}
+
 static bool always_survives(const struct ha_target *target, const char *service,
                             const volatile sig_atomic_t *stop, enum ha_loss_kind loss)
 {

@@ -37,6 +37,8 @@ struct ha_drilled {
     bool knows_zones, knows_node, knows_drain;
     enum ha_survives survives;
     bool survives_drain;
+    /* The outage risks that ha_outage_risk has found, by enum ha_loss_kind. */
+    struct sim_estimate risk[HA_LOSE_ZONES + 1];
 };
 
 /* Runs the drills for the `needed` failures, unless `known` already has their result.
@@ -50,6 +52,12 @@ void ha_tolerance_drill(const struct ha_target *target, const char *service,
  * if the drills cannot be run. */
 uint32_t ha_placements_down(const struct ha_target *target, const char *service,
                             struct ha_survival_request request);
+
+/* Returns the share of drills in which this kind of loss takes the service down, and
+ * keeps it in `known`. It is unknown if the drills cannot be run. */
+struct sim_estimate ha_outage_risk(const struct ha_target *target, const char *service,
+                                   const volatile sig_atomic_t *stop,
+                                   enum ha_loss_kind kind, struct ha_drilled *known);
 
 /* Does another region serve at once, whatever happens in the first one? */
 bool ha_target_is_routed(const struct ha_target *target);

@@ -337,6 +337,7 @@ void ha_lint_run(struct ha_lint *lint, const struct ha_design *design,
     *lint = (struct ha_lint){.design = design, .arena = arena, .seating = &seating};
     ha_seating_open(&seating, design);
     ha_lint_find_luck(lint);
+    ha_lint_count_scale_in(lint);
     for (int i = 0; i < HA_N_LINT_RULES; i++) {
         lint->rule = &ha_lint_rules[i];
         if (rules == NULL || is_listed(rules, lint->rule->id)) {

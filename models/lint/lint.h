@@ -129,6 +129,11 @@ struct ha_lint {
     const struct ha_workload *lucky_node[HA_MOST_SERVICES];
     /* And for a node failure during a drain, which takes two nodes. */
     const struct ha_workload *lucky_drain[HA_MOST_SERVICES];
+    /* By workload: the minimum that its autoscaler needs, so that the pods still
+     * tolerate this failure after a scale-in; or 0 (scale_in.c). */
+    struct {
+        uint32_t node, zone, drain;
+    } safe_minimum[HA_MOST_WORKLOADS];
 
     /* Only while the rules run. */
     const struct ha_lint_rule *rule;    /* the one that looks for mistakes now */
@@ -172,6 +177,9 @@ int ha_lint_check_ids(const char *rules, struct sim_err *err);
 
 /* Fills lint->lucky, lucky_node and lucky_drain, whichever rules are chosen. */
 void ha_lint_find_luck(struct ha_lint *lint);
+
+/* Likewise fills lint->safe_minimum. */
+void ha_lint_count_scale_in(struct ha_lint *lint);
 
 /* Adds a finding at the value of a path, or at the nearest key above that the user
  * wrote. */

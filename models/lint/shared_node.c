@@ -2,7 +2,9 @@
 /*
  * A preferred rule gives way when nodes are full, so only required rules count. A
  * spread over zones keeps pods apart, too: it is enough if each member has a zone of
- * its own, or if replicas are in three zones.
+ * its own, or if replicas are in three zones. But a zone with one node is not counted
+ * while that machine is replaced, so its pod joins another one for good. That is a note
+ * if a node must also be drained for an outage.
  *
  * The fix is required anti-affinity. That needs a node for each pod, and one more for
  * the roll-out of a Deployment. With fewer nodes, or an autoscaler that may add pods,
@@ -12,6 +14,7 @@
  * that an autoscaler can add count only if today's are too few to tolerate a failure.
  */
 #include "models/lint/lint_pods.h"
+#include "models/lint/misplaced_volumes.h"
 #include "models/lint/seating.h"
 #include "models/lint/worst_placement.h"
 
@@ -24,6 +27,30 @@ static void add_anti_affinity(struct ha_lint *lint, const struct ha_lint_pods *p
 
     ha_lint_fix(lint, "%s.topologyKey=" HA_LINT_NODE_LABEL, path);
     ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
+}
+
+static bool is_apart_by_zones(const struct ha_lint_pods *pods, struct ha_seats seats)
+{
+    return ha_lint_is_spread(pods, HA_LINT_ZONE_LABEL) &&
+           (seats.n_zones >= pods->workload->replicas ||
+            (pods->quorum == NULL && seats.n_zones >= ENOUGH_ZONES &&
+             !(pods->workload->has_volume &&
+               ha_lint_is_crowded(pods, HA_LINT_NODE_LABEL))));
+}
+
+/* Can the pods gather despite their spread over the zones, so that a node failure
+ * during a drain takes too many? */
+static bool gathers(const struct ha_lint_pods *pods, struct ha_seats seats)
+{
+    const struct ha_workload *w = pods->workload;
+    const struct ha_yaml *rules = ha_yaml_get(pods->spec, HA_LINT_SPREAD);
+    const int32_t at = ha_lint_find_spread(pods, HA_LINT_ZONE_LABEL);
+
+    return at >= 0 && ha_yaml_get(rules->item[at], "minDomains") == NULL &&
+           ha_lint_needs_nodes_for_drain(pods) && w->most_replicas <= w->replicas &&
+           seats.n_nodes_now >= w->replicas && seats.n_even < 2 * seats.n_zones &&
+           !ha_lint_assumes_nodes(pods->lint) &&
+           !ha_volumes_hold_pods(pods->lint->design, w, false);
 }
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
@@ -45,10 +72,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     if (n < 2 || pods->scheduling == NULL || pods->is_dns || seats.n_nodes == 0 ||
         ha_lint_is_spread(pods, HA_LINT_NODE_LABEL) ||
         ha_lint_is_apart(pods, HA_LINT_ZONE_LABEL) ||
-        (is_spread && (seats.n_zones >= n ||
-                       (pods->quorum == NULL && seats.n_zones >= ENOUGH_ZONES &&
-                        !(pods->workload->has_volume &&
-                          ha_lint_is_crowded(pods, HA_LINT_NODE_LABEL)))))) {
+        (is_apart_by_zones(pods, seats) && !gathers(pods, seats))) {
         return;
     }
     if (!has_nodes && !is_assumed && !is_spread && seats.n_zones > 1) {
@@ -64,6 +88,8 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                            "different nodes",
                            pods->title),
         pods->quorum != NULL ? "several members" : "several replicas");
+    lint->finding[lint->n - 1].is_note =
+        lint->n_dropped == 0 && is_apart_by_zones(pods, seats);
     if (is_assumed && seats.n_nodes > 1) {
         ha_lint_fix_both_spreads(lint, pods, false);
     } else if (has_nodes) {
@@ -71,7 +97,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     } else if (seats.n_nodes > 1) {
         const char *path = ha_lint_fix_spread(lint, pods, HA_LINT_NODE_LABEL);
         const uint32_t enough = ha_lint_enough_domains(pods);
-        const uint32_t n_domains = enough < n_nodes ? enough : n_nodes;
+        const uint32_t n_domains = n_needed == 0 && enough < n_nodes ? enough : n_nodes;
 
         ha_lint_fix_min_domains(lint, pods, HA_LINT_NODE_LABEL, path, n_domains);
     }

@@ -92,11 +92,11 @@ bool ha_lint_miscounts(const struct ha_lint_pods *pods, uint32_t at)
            !ha_labels_is_unused(pods->lint->arena, pods->lint->design, written);
 }
 
-/* Returns the most pods in one domain, by the rules with this key alone. */
-static uint32_t most_by_rules(const struct ha_lint_pods *pods, const char *key)
+/* Returns the most of n pods in one domain, by the rules with this key alone. */
+static uint32_t most_by_rules(const struct ha_lint_pods *pods, const char *key,
+                              uint32_t n)
 {
     const struct ha_kube_pod *pod = pod_of(pods);
-    const uint32_t n = pods->workload->replicas;
     const uint32_t n_now = domains_of(pods, key).n_now;
     uint32_t most = n;
 
@@ -131,16 +131,30 @@ uint32_t ha_lint_crowding(const struct ha_lint_pods *pods, const char *key)
         return 0;
     }
     const uint32_t even = (w->replicas + n_domains - 1) / n_domains;
-    uint32_t most = most_by_rules(pods, HA_LINT_ZONE_LABEL);
+    uint32_t most = most_by_rules(pods, HA_LINT_ZONE_LABEL, w->replicas);
 
     if (most > even && (knows_nodes || !is_zone(key))) {
         const uint32_t n_nodes =
             is_zone(key) ? ha_seating_count(seating, w, false).n_most : 1;
 
-        most = least(most, n_nodes * most_by_rules(pods, HA_LINT_NODE_LABEL));
+        most =
+            least(most, n_nodes * most_by_rules(pods, HA_LINT_NODE_LABEL, w->replicas));
     }
     SIM_CHECK(most <= w->replicas);
     return most > even ? most : 0;
+}
+
+uint32_t ha_lint_share_at_most(const struct ha_lint_pods *pods, const char *key)
+{
+    const uint32_t n = pods->workload->most_replicas;
+    const uint32_t n_domains = domains_of(pods, key).n_now;
+
+    if (n_domains < 2) {
+        return 0;
+    }
+    const uint32_t most = most_by_rules(pods, key, n);
+
+    return most < n ? most : (n + n_domains - 1) / n_domains;
 }
 
 bool ha_lint_is_crowded(const struct ha_lint_pods *pods, const char *key)
@@ -164,6 +178,11 @@ uint32_t ha_lint_enough_domains(const struct ha_lint_pods *pods)
     return spare > 0 ? (pods->workload->replicas + spare - 1) / spare : 0;
 }
 
+bool ha_lint_needs_nodes_for_drain(const struct ha_lint_pods *pods)
+{
+    return ha_lint_spare_pods(pods) == 2;
+}
+
 /* A constraint does not count a domain while its only node is being replaced. Returns
  * true if each pod needs a domain of its own, and could then join another pod. */
 static bool may_lose_domain(const struct ha_lint_pods *pods, const char *key)
@@ -172,8 +191,10 @@ static bool may_lose_domain(const struct ha_lint_pods *pods, const char *key)
     const struct ha_workload *w = pods->workload;
     const struct ha_seats seats = ha_seating_count(lint->seating, w, false);
     const uint32_t n = domains_of(pods, key).n_now;
+    const bool needs_own = ha_lint_enough_domains(pods) == n ||
+                           (!is_zone(key) && ha_lint_needs_nodes_for_drain(pods));
 
-    if (w->replicas != n || w->most_replicas > n || ha_lint_enough_domains(pods) != n ||
+    if (w->replicas != n || w->most_replicas > n || !needs_own ||
         ha_lint_assumes_nodes(lint) ||
         ha_seating_is_apart(lint->seating, w, is_zone(key))) {
         return false;
@@ -189,7 +210,10 @@ uint32_t ha_lint_min_domains(const struct ha_lint_pods *pods, const char *key)
     const struct domains domains = domains_of(pods, key);
     const uint32_t enough = least(ha_lint_enough_domains(pods), domains.n);
 
-    return enough > domains.n_now || may_lose_domain(pods, key) ? enough : 0;
+    if (may_lose_domain(pods, key)) {
+        return domains.n_now;
+    }
+    return enough > domains.n_now ? enough : 0;
 }
 
 /* Below minDomains, the scheduler allows only one pod in each domain. If a drained node
@@ -251,6 +275,8 @@ void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
                     may_lose_domain(pods, key) ? "whose machine is being replaced"
                                                : "that the autoscaler has yet to add",
                     pods->title);
+        lint->finding[lint->n - 1].is_note =
+            lint->n_dropped == 0 && n_domains > ha_lint_enough_domains(pods);
     } else {
         return;
     }

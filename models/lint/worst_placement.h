@@ -14,6 +14,10 @@ bool ha_lint_miscounts(const struct ha_lint_pods *pods, uint32_t at);
  * more than in an even spread. */
 uint32_t ha_lint_crowding(const struct ha_lint_pods *pods, const char *key);
 
+/* Returns the pods of the fullest zone or node at the autoscaler's maximum, or 0 if
+ * there is only one. Without a hard rule, the pods are taken to be spread evenly. */
+uint32_t ha_lint_share_at_most(const struct ha_lint_pods *pods, const char *key);
+
 /* Can the rules let so many pods share a zone or node that its loss is an outage, which
  * an even spread would avoid or reduce? */
 bool ha_lint_is_crowded(const struct ha_lint_pods *pods, const char *key);
@@ -26,6 +30,9 @@ void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
 /* Returns the fewest zones or nodes of which the evenly spread pods can lose one; 0 if
  * they can spare no pod. */
 uint32_t ha_lint_enough_domains(const struct ha_lint_pods *pods);
+
+/* Do the pods tolerate a node failure during a drain only if no two share a node? */
+bool ha_lint_needs_nodes_for_drain(const struct ha_lint_pods *pods);
 
 /* Returns the minDomains that a constraint needs so that it also counts the zones or
  * nodes that an autoscaler has yet to add; 0 if it needs none. */

@@ -134,6 +134,9 @@ struct ha_step ha_path_key_fixes(struct ha_path *p, struct ha_waypoint *design)
     for (uint32_t i = 0; i + 1 < enough.n; i++) {
         try_without(p, design, &key, enough.step[i]);
     }
+    if (key.to != design && ha_path_gives_up_requirement(p, design, key.to)) {
+        return none;
+    }
     if (key.to != design && ha_waypoint_tolerates_more(p->all, design, key.to) &&
         !ha_path_gives_up_requirement(p, key.to, design)) {
         return none; /* they would trade one failure for another */

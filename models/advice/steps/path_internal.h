@@ -66,7 +66,7 @@ bool ha_step_is_locked(const struct ha_path *path, const struct ha_step *step);
 void ha_step_find_price(const struct ha_waypoint *from, struct ha_step *step);
 
 /* Returns true if the design `from` tolerates the failures that --survive names, and
- * `to` does not. */
+ * `to` does not, or if they take `to` down clearly more often. */
 bool ha_path_gives_up_requirement(const struct ha_path *path, struct ha_waypoint *from,
                                   struct ha_waypoint *to);
 

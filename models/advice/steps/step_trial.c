@@ -367,11 +367,39 @@ const char *ha_path_given_up(const struct ha_path *p, struct ha_waypoint *w)
     return NULL;
 }
 
+static struct sim_estimate risk_at(const struct ha_path *p, struct ha_waypoint *w,
+                                   enum ha_loss_kind kind)
+{
+    return ha_outage_risk(w->variant.target, p->all->runner.service,
+                          p->all->runner.study.stop, kind, &w->twin->drilled);
+}
+
+/* Does this loss take the service down more often, beyond the noise of the drills? */
+static bool raises_risk(const struct ha_path *p, struct ha_waypoint *from,
+                        struct ha_waypoint *to, enum ha_loss_kind kind)
+{
+    if (from->twin == to->twin || from->variant.refusal != NULL ||
+        to->variant.refusal != NULL || risk_at(p, from, kind).value == 1) {
+        return false;
+    }
+    const struct sim_estimate more =
+        ha_estimate_less(risk_at(p, to, kind), risk_at(p, from, kind));
+
+    return more.is_known && more.low > 0;
+}
+
 bool ha_path_gives_up_requirement(const struct ha_path *p, struct ha_waypoint *from,
                                   struct ha_waypoint *to)
 {
-    return !ha_waypoint_suffices(p->all, to, p->wishes.survive) &&
-           ha_waypoint_suffices(p->all, from, p->wishes.survive);
+    const struct ha_tolerance needed = p->wishes.survive;
+
+    if (ha_waypoint_suffices(p->all, to, needed)) {
+        return false;
+    }
+    return ha_waypoint_suffices(p->all, from, needed) ||
+           (needed.has_drain && raises_risk(p, from, to, HA_LOSE_NODE_IN_DRAIN)) ||
+           raises_risk(p, from, to,
+                       needed.loss >= HA_SURVIVES_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE);
 }
 
 bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
@@ -405,7 +433,9 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
         step->why_not = TEXT("the service would no longer tolerate %s",
                              ha_path_given_up(p, step->to));
     } else if (plays_losses && ha_path_gives_up_requirement(p, p->here, step->to)) {
-        step->why_not = TEXT("the service would no longer tolerate %s",
+        step->why_not = TEXT(ha_waypoint_suffices(p->all, p->here, p->wishes.survive)
+                                 ? "the service would no longer tolerate %s"
+                                 : "it raises the outage risk for %s",
                              ha_tolerance_words(p->wishes.survive));
     } else {
         return false;

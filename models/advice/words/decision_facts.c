@@ -174,6 +174,8 @@ static void add_warnings(struct list *f, const struct ha_decision *d)
     const char *failed = ha_failed_requests_words(f->arena, s->recommended->row);
 
     add(f, HA_LABEL_WARNING, ha_unhinted(d->premises.left_out));
+    add(f, HA_LABEL_WARNING, ha_unhinted(s->asked->row->judgement.warning));
+    add(f, HA_LABEL_WARNING, ha_unhinted(s->recommended->row->judgement.warning));
     if (f->wishes.occasion != HA_FOR_GATE && d->recommends) {
         add_risks(f, d);
         if (d->patch.trade != NULL) {
