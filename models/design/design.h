@@ -416,6 +416,7 @@ struct ha_design {
     uint32_t n_extras;
     struct ha_extra *extra;
     const char *release;   /* the Helm release; NULL if nothing names it */
+    bool is_release_given; /* by --release or by the object that installs the chart */
     struct ha_notes notes; /* what the readers assumed or left out */
     uint32_t n_idle;
     struct ha_idle_setting *idle;

@@ -13,6 +13,9 @@
  *     whole minAvailable works. tests/oracle/synced_budgets.py shows this on a real
  *     control plane.
  *
+ * The copy must also pass the host's API server, after the vCluster's own has admitted
+ * and changed the pod. The list `rejected` has the keys that do not survive this.
+ *
  * With private nodes, the pods run on the vCluster's own nodes, and nothing is copied.
  *
  * Sources: loft-sh/vcluster pkg/controllers/resources/pods/syncer.go and
@@ -20,7 +23,31 @@
  */
 #include "models/design/syncer.h"
 
+#include <fnmatch.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "models/design/guess_words.h"
+#include "models/design/service_needs.h"
+#include "models/design/workload_pods.h"
+
+#define REQUIRED  ".requiredDuringSchedulingIgnoredDuringExecution"
+#define PREFERRED ".preferredDuringSchedulingIgnoredDuringExecution"
+#define DISTRO    "controlPlane.distro.k8s"
+
+/* From some version on, an API server merges matchLabelKeys into the labelSelector. The
+ * syncer copies both, and the host's API server refuses a label that "exists in both"
+ * (vCluster issues 3668 and 3684; KEP-3243 and KEP-3633). */
+static const struct rejected {
+    const char *list, *key; /* in the pod's spec, and in an item of that list */
+    long minor;             /* of the vCluster's Kubernetes */
+} rejected[] = {
+    {"topologySpreadConstraints", "matchLabelKeys", 34},
+    {"affinity.podAffinity" REQUIRED, "matchLabelKeys", 31},
+    {"affinity.podAffinity" PREFERRED, "podAffinityTerm.matchLabelKeys", 31},
+    {"affinity.podAntiAffinity" REQUIRED, "matchLabelKeys", 31},
+    {"affinity.podAntiAffinity" PREFERRED, "podAffinityTerm.matchLabelKeys", 31}};
+enum { N_REJECTED = sizeof(rejected) / sizeof(*rejected) };
 
 bool ha_syncer_copies_pods(const struct ha_design *design)
 {
@@ -28,13 +55,116 @@ bool ha_syncer_copies_pods(const struct ha_design *design)
            !ha_is_true_at(design->values, "privateNodes.enabled");
 }
 
+/* Is this namespace of the vCluster synced to one of its own on the host? The others
+ * share the vCluster's (vCluster's manual, "Namespaces"). */
+static bool is_mapped(const struct ha_design *design, const char *space)
+{
+    const struct ha_yaml *names =
+        ha_yaml_at(design->values, "sync.toHost.namespaces.mappings.byName");
+    bool is = false;
+
+    for (uint32_t i = 0; names != NULL && names->kind == HA_YAML_MAP && i < names->n;
+         i++) {
+        is |=
+            fnmatch(names->entry[i].key, space[0] != '\0' ? space : "default", 0) == 0;
+    }
+    return (is && ha_is_true_at(design->values, "sync.toHost.namespaces.enabled")) ||
+           ha_is_true_at(design->values, "experimental.multiNamespaceMode.enabled");
+}
+
 const struct ha_yaml *ha_syncer_limit_range(const struct ha_design *design,
+                                            const struct ha_yaml *object,
                                             bool is_inside)
 {
-    return design->vcluster.has_limit_range &&
-                   (!is_inside || ha_syncer_copies_pods(design))
-               ? ha_yaml_at(design->values, "policies.limitRange")
-               : NULL;
+    const char *space = ha_yaml_text_at(object, "metadata.namespace");
+
+    if (!design->vcluster.has_limit_range) {
+        return NULL;
+    }
+    const bool is_elsewhere =
+        is_inside ? !ha_syncer_copies_pods(design) ||
+                        (object != NULL && is_mapped(design, space))
+                  : space[0] != '\0' && design->namespace_name != NULL &&
+                        strcmp(space, design->namespace_name) != 0;
+
+    return is_elsewhere ? NULL : ha_yaml_at(design->values, "policies.limitRange");
+}
+
+bool ha_syncer_passes_key(const struct ha_design *design, const struct ha_workload *w,
+                          const char *key)
+{
+    bool is_listed = false;
+
+    for (size_t i = 0; i < N_REJECTED; i++) {
+        is_listed |= strcmp(rejected[i].key, key) == 0;
+    }
+    return !is_listed || w->synced_by == NULL || !ha_syncer_copies_pods(design);
+}
+
+/* A version that cannot be read is taken to be a recent one. */
+static bool is_older(const struct ha_design *design, long minor)
+{
+    const char *version = ha_yaml_text_at(design->values, DISTRO ".version");
+    const char *dot = strchr(version[0] != '\0'
+                                 ? version
+                                 : ha_yaml_text_at(design->values, DISTRO ".image.tag"),
+                             '.');
+
+    return dot != NULL && strtol(dot + 1, NULL, 10) < minor;
+}
+
+/* Only a label that the pod has is merged, and a StatefulSet's pods lack this one. */
+static bool is_merged(const struct ha_workload *w, const struct ha_yaml *keys)
+{
+    return ha_yaml_count(keys) > 0 &&
+           !(w->is_statefulset && keys->n == 1 &&
+             strcmp(ha_yaml_text(keys->item[0], ""), HA_DEPLOYMENT_HASH) == 0);
+}
+
+static void doubt_list(struct ha_design *design, const struct ha_workload *w,
+                       const struct rejected *r)
+{
+    const struct ha_yaml *list =
+        ha_yaml_at(ha_yaml_get(w->pod_template, "spec"), r->list);
+
+    for (uint32_t i = 0; i < ha_yaml_count(list) && !is_older(design, r->minor); i++) {
+        if (!is_merged(w, ha_yaml_at(list->item[i], r->key))) {
+            continue;
+        }
+        const struct ha_guess guess = {
+            .workload = w,
+            .taken = sim_arena_printf(&design->arena, "%s.%s[%u].%s=null",
+                                      w->keys.scheduling, r->list, i, r->key),
+            .taken_words = "gets its pods (although the host cluster's API server "
+                           "rejects a synced pod that has matchLabelKeys)",
+            .other_words = "gets no new pod",
+            .flag = sim_arena_printf(
+                &design->arena,
+                "--set " DISTRO ".version=VERSION (if that is below 1.%ld)", r->minor),
+            .limit = "To mend it, remove that key from the workload."};
+
+        ha_design_add_guess(design, guess);
+    }
+}
+
+void ha_syncer_add_doubts(struct ha_design *design, const char *service)
+{
+    uint32_t judged = 0;
+
+    for (uint32_t s = 0; service != NULL && s < design->n_services; s++) {
+        judged = strcmp(design->service[s].name, service) == 0 ? s : judged;
+    }
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        const struct ha_workload *w = design->workload[i];
+
+        if (w->synced_by == NULL || !ha_syncer_copies_pods(design) ||
+            w->keys.scheduling == NULL || !ha_service_needs(design, judged, w)) {
+            continue;
+        }
+        for (size_t k = 0; k < N_REJECTED; k++) {
+            doubt_list(design, w, &rejected[k]);
+        }
+    }
 }
 
 bool ha_syncer_passes_budgets(const struct ha_design *design)

@@ -18,10 +18,21 @@ void ha_syncer_take(struct ha_design *design, struct ha_workload *w);
 /* Do the pods inside the vCluster run as copies on the host cluster? */
 bool ha_syncer_copies_pods(const struct ha_design *design);
 
-/* Returns the item of the chart's LimitRange if it holds for the pods inside the
- * vCluster, or for those beside it. Otherwise it returns NULL. */
+/* Returns the item of the chart's LimitRange if it holds for the pods of this object,
+ * which is inside the vCluster or beside it. Otherwise it returns NULL. For the
+ * vCluster's own pods, `object` is NULL. */
 const struct ha_yaml *ha_syncer_limit_range(const struct ha_design *design,
+                                            const struct ha_yaml *object,
                                             bool is_inside);
+
+/* May a patch give the placement rules of this workload that key? The answer does not
+ * depend on a version, because an upgrade must not break the patched workload. */
+bool ha_syncer_passes_key(const struct ha_design *design, const struct ha_workload *w,
+                          const char *key);
+
+/* Adds a doubt for each key with which the host cluster rejects pods that the service
+ * of this name needs. NULL stands for the first service. */
+void ha_syncer_add_doubts(struct ha_design *design, const char *service);
 
 /* Would this PodDisruptionBudget of such pods allow no eviction on the host cluster,
  * whatever its numbers say? */

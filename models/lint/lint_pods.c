@@ -8,6 +8,7 @@
 #include "models/design/host.h"
 #include "models/design/object_keys.h"
 #include "models/design/reading_words.h"
+#include "models/design/syncer.h"
 #include "models/lint/lint_rollouts.h"
 #include "models/lint/seating.h"
 #include "models/lint/worst_placement.h"
@@ -335,9 +336,11 @@ static void exclude_strangers(struct ha_lint *lint, const struct ha_lint_pods *p
             if (other->keys.scheduling != NULL &&
                 strcmp(other->keys.scheduling, pods->scheduling) == 0) {
                 /* Shards share their constraint, so each counts by its own label. */
-                ha_lint_fix(lint, "%.*s.matchLabelKeys[0]=%s",
-                            (int)(strrchr(selector, '.') - selector), selector,
-                            HA_LINT_STRING(lint, key));
+                if (ha_syncer_passes_key(lint->design, other, "matchLabelKeys")) {
+                    ha_lint_fix(lint, "%.*s.matchLabelKeys[0]=%s",
+                                (int)(strrchr(selector, '.') - selector), selector,
+                                HA_LINT_STRING(lint, key));
+                }
                 return;
             }
             ha_lint_fix(lint, "%s[%u].key=%s", path, at, HA_LINT_STRING(lint, key));

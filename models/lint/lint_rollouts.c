@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/design/object_keys.h"
+#include "models/design/syncer.h"
 #include "models/design/workload_pods.h"
 
 #define LABEL_KEYS_MINOR 27 /* KEP-3243: matchLabelKeys is on by default */
@@ -70,6 +71,7 @@ void ha_lint_fix_revisions(struct ha_lint *lint, const struct ha_lint_pods *pods
     const char *list = HA_LINT_TEXT(lint, "%s.matchLabelKeys", path);
 
     if (!pods->workload->is_statefulset && !pods->is_dns &&
+        ha_syncer_passes_key(lint->design, pods->workload, "matchLabelKeys") &&
         lint->design->host.k8s_minor >= LABEL_KEYS_MINOR &&
         ha_lint_count(lint, list) == 0) {
         const char *selector = HA_LINT_TEXT(lint, "%s.labelSelector", path);

@@ -26,7 +26,7 @@ const char *ha_lint_controller(struct ha_lint *lint, const struct ha_lint_pods *
 bool ha_lint_is_argo(struct ha_lint *lint, const struct ha_lint_pods *pods);
 
 /* Lets the spread constraint at `path` count each revision alone. Does nothing for pods
- * without such revisions, or before Kubernetes 1.27. */
+ * without such revisions, for synced pods, or before Kubernetes 1.27. */
 void ha_lint_fix_revisions(struct ha_lint *lint, const struct ha_lint_pods *pods,
                            const char *path);
 

@@ -186,14 +186,49 @@ static void check_manifest(struct ha_lint *lint, const struct ha_lint_pods *pods
     }
 }
 
+/* A namespace has one vCluster, so the label `app` is enough. The release and the
+ * namespace are written only if the input gives them. */
+static void fix_etcd(struct ha_lint *lint, struct ha_lint_finding *f, const char *key)
+{
+    const struct ha_design *design = lint->design;
+    const char *space = "";
+    const char *release = "";
+
+    ha_lint_fix(lint, "%s.apiVersion=policy/v1", key);
+    if (design->has_target_namespace) {
+        ha_lint_fix(lint, "%s.metadata.namespace=%s", key,
+                    HA_LINT_STRING(lint, design->namespace_name));
+        space = HA_LINT_TEXT(lint, "  namespace: \"%s\"\n", design->namespace_name);
+    }
+    ha_lint_fix(lint, "%s.spec.maxUnavailable=1", key);
+    ha_lint_fix(lint, "%s.spec.selector.matchLabels.app=vcluster-etcd", key);
+    if (design->is_release_given) {
+        ha_lint_fix(lint, "%s.spec.selector.matchLabels.release=%s", key,
+                    HA_LINT_STRING(lint, design->release));
+        release = HA_LINT_TEXT(lint, "      release: \"%s\"\n", design->release);
+    }
+    f->left_out = "the chart has no value for it";
+    f->manifest = HA_LINT_TEXT(
+        lint,
+        "# Apply this in the vCluster's namespace, and give it to nines with -f.\n"
+        "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: %s-etcd\n"
+        "%sspec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n"
+        "      app: vcluster-etcd\n%s",
+        design->vcluster.name, space, release);
+}
+
 /* The chart has no value for this budget, so the user applies it beside the release. A
  * member without a volume is never Ready again after an eviction. */
 static void check_etcd(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const struct ha_workload *w = pods->workload;
-    const char *release = lint->design->vcluster.name;
+    const struct ha_design *design = lint->design;
+    const char *name =
+        design->has_target_namespace
+            ? HA_LINT_TEXT(lint, "%s/%s", design->namespace_name, design->vcluster.name)
+            : design->vcluster.name;
     const char *key = HA_LINT_TEXT(lint, "PodDisruptionBudget/%s-etcd",
-                                   ha_escaped_key(lint->arena, release));
+                                   ha_escaped_key(lint->arena, name));
     const bool hangs =
         !w->has_volume ||
         ha_find_stuck_drain(lint, UINT32_C(1) << w->index, 1).node != NULL;
@@ -210,24 +245,9 @@ static void check_etcd(struct ha_lint *lint, const struct ha_lint_pods *pods)
     /* No key of the values can correct it, so it fails --strict only where nodes
      * are known to be drained in parallel. */
     f->is_note = lint->design->host.drain_batch <= 1;
-    if (hangs || pods->spare == 0 || ha_lint_written(lint, key) != NULL) {
-        return;
+    if (!hangs && pods->spare > 0 && ha_lint_written(lint, key) == NULL) {
+        fix_etcd(lint, f, key);
     }
-    ha_lint_fix(lint, "%s.apiVersion=policy/v1", key);
-    ha_lint_fix(lint, "%s.spec.maxUnavailable=1", key);
-    ha_lint_fix(lint, "%s.spec.selector.matchLabels.app=vcluster-etcd", key);
-    ha_lint_fix(lint, "%s.spec.selector.matchLabels.release=%s", key,
-                HA_LINT_STRING(lint, release));
-    f->left_out = "the chart has no value for it";
-    f->manifest = HA_LINT_TEXT(
-        lint,
-        "# Apply this in the vCluster's namespace, and give it to nines with -f.\n"
-        "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: %s-etcd\n"
-        "spec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n"
-        "      app: vcluster-etcd\n      release: \"%s\"%s\n",
-        release, release,
-        lint->design->release == NULL ? " # assumed; --release names your Helm release"
-                                      : "");
 }
 
 /* An unknown operator may make a budget, and the labels of its pods are unknown. */

@@ -6,10 +6,14 @@
  *
  * That is a finding only if the loss of this zone then leaves too few pods. It is a
  * note if a node must also be drained for that.
+ *
+ * A synced pod cannot have matchLabelKeys. Without a surge, each new pod is placed after
+ * an old one has gone, and so restores the spread.
  */
 #include <string.h>
 
 #include "models/design/reading_words.h"
+#include "models/design/syncer.h"
 #include "models/design/workload_pods.h"
 #include "models/lint/lint_rollouts.h"
 #include "models/lint/seating.h"
@@ -17,6 +21,23 @@
 static uint32_t most_in_one(uint32_t n_pods, uint32_t n_domains)
 {
     return (n_pods + n_domains - 1) / n_domains;
+}
+
+static void fix_surge(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const char *rolling =
+        HA_LINT_TEXT(lint, "%s.spec.strategy.%s", ha_lint_controller(lint, pods),
+                     ha_lint_is_argo(lint, pods) ? "canary" : "rollingUpdate");
+
+    if (ha_yaml_get(pods->workload->object, "nines") != NULL ||
+        (ha_lint_is_argo(lint, pods) && ha_lint_written(lint, rolling) == NULL)) {
+        return; /* An operator has no such key, and blue-green always surges. */
+    }
+    ha_lint_fix(lint, "%s.maxSurge=0", rolling);
+    if (pods->workload->max_unavailable == 0) {
+        ha_lint_fix(lint, "%s.maxUnavailable=1", rolling);
+    }
+    ha_lint_name_fix(lint, "let @ roll out without a surge");
 }
 
 static void check_constraint(struct ha_lint *lint, const struct ha_lint_pods *pods,
@@ -61,7 +82,11 @@ static void check_constraint(struct ha_lint *lint, const struct ha_lint_pods *po
                 is_zone && is_fatal ? "in one zone" : "on one node",
                 is_fatal ? "then" : "during a drain");
     lint->finding[lint->n - 1].is_note = lint->n_dropped == 0 && !is_fatal;
-    ha_lint_fix_revisions(lint, pods, path);
+    if (ha_syncer_passes_key(lint->design, w, "matchLabelKeys")) {
+        ha_lint_fix_revisions(lint, pods, path);
+    } else {
+        fix_surge(lint, pods);
+    }
 }
 
 void ha_lint_rollout_skew(struct ha_lint *lint)

@@ -319,6 +319,23 @@ static bool has_nfs_class(const struct finder *f, const struct ha_design *design
     return ha_class_is_nfs(design, ha_host_class(&host, class));
 }
 
+static void read_claim(struct finder *f, struct ha_design *design,
+                       struct ha_workload *w, const struct ha_yaml *claim)
+{
+    const struct ha_yaml *volume = shared_volume(f, claim);
+    struct ha_bound_volume place = {.volume = ha_app_name(volume)};
+
+    w->may_share_nfs |=
+        volume == NULL
+            ? has_nfs_class(f, design, claim)
+            : ha_yaml_at(volume, "spec.nfs") != NULL ||
+                  ha_driver_is_nfs(ha_yaml_text_at(volume, "spec.csi.driver"));
+    if (volume != NULL && w->node == NULL &&
+        ha_volume_place(&f->places, w, volume, &place)) {
+        ha_volume_confine(design, w, &place);
+    }
+}
+
 static void read_shared(struct finder *f, struct ha_design *design,
                         struct ha_workload *w)
 {
@@ -329,20 +346,37 @@ static void read_shared(struct finder *f, struct ha_design *design,
                                            ha_app_claim_name(w->object, all->item[i]));
 
         w->may_share_nfs |= ha_yaml_get(all->item[i], "nfs") != NULL;
-        if (!ha_app_is_shared_claim(claim)) {
-            continue;
+        if (ha_app_is_shared_claim(claim)) {
+            read_claim(f, design, w, claim);
         }
-        const struct ha_yaml *volume = shared_volume(f, claim);
-        struct ha_bound_volume place = {.volume = ha_app_name(volume)};
+    }
+}
 
-        w->may_share_nfs |=
-            volume == NULL
-                ? has_nfs_class(f, design, claim)
-                : ha_yaml_at(volume, "spec.nfs") != NULL ||
-                      ha_driver_is_nfs(ha_yaml_text_at(volume, "spec.csi.driver"));
-        if (volume != NULL && w->node == NULL &&
-            ha_volume_place(&f->places, w, volume, &place)) {
-            ha_volume_confine(design, w, &place);
+/* All replicas of the chart mount the volumes that its values name. As for an
+ * application, a claim that the input lacks is taken to be a shared one. */
+static void read_chart_volumes(struct finder *f, struct ha_design *design,
+                               struct ha_workload *w, const char *key)
+{
+    const struct ha_yaml *all =
+        ha_yaml_at(ha_yaml_at(design->values, w->keys.root), key);
+    const char *space = design->has_target_namespace ? design->namespace_name : "";
+
+    for (uint32_t i = 0; i < ha_yaml_count(all) && f->places.code == 0; i++) {
+        const char *name = ha_app_claim_name(NULL, all->item[i]);
+        const struct ha_yaml *claim = find(f, space, "claim", name);
+
+        w->may_share_nfs |= ha_yaml_get(all->item[i], "nfs") != NULL ||
+                            (name[0] != '\0' && claim == NULL);
+        if (ha_app_is_shared_claim(claim)) {
+            read_claim(f, design, w, claim);
+        } else if (claim != NULL) {
+            f->places.code = ha_yaml_error(
+                f->places.err, all->item[i],
+                "the %u pods of %.60s share a claim that only one node can mount",
+                w->replicas, w->title);
+            sim_err_hint(
+                f->places.err,
+                "use 1 replica, or a claim with ReadWriteMany, or remove this volume");
         }
     }
 }
@@ -378,6 +412,14 @@ int ha_bound_volumes_read(struct ha_layers *l, struct ha_design *design,
             read_workload(&f, design, w);
         }
         read_shared(&f, design, w);
+    }
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        struct ha_workload *w = (struct ha_workload *)(uintptr_t)design->workload[i];
+
+        if (w->object == NULL && w->keys.root != NULL && w->replicas > 1) {
+            read_chart_volumes(&f, design, w, "persistence.dataVolume");
+            read_chart_volumes(&f, design, w, "persistence.addVolumes");
+        }
     }
     if (f.n_migrated > 0) {
         const char *count = sim_arena_printf(l->arena, "%u volume%s", f.n_migrated,

@@ -81,7 +81,9 @@ static uint32_t list_candidates(struct ha_layers *l, struct ha_design *design,
                                 struct ha_reader *in, struct candidate *list)
 {
     const char *space =
-        ha_app_space(ha_layers_search(l, is_own, design->vcluster.name));
+        design->has_target_namespace
+            ? design->namespace_name
+            : ha_app_space(ha_layers_search(l, is_own, design->vcluster.name));
     struct ha_app_objects objects;
     uint32_t n = 0;
 
@@ -92,7 +94,7 @@ static uint32_t list_candidates(struct ha_layers *l, struct ha_design *design,
 
         if (ha_app_find(&objects, object, "PodDisruptionBudget", name) != object ||
             is_of_chart(design, object) || differ(space, ha_app_space(object)) ||
-            strcmp(ha_app_space(object), "kube-system") == 0) {
+            (space[0] == '\0' && strcmp(ha_app_space(object), "kube-system") == 0)) {
             continue;
         }
         list[n] = (struct candidate){object, "", 0};
@@ -133,6 +135,13 @@ int ha_budgets_beside_read(struct ha_layers *l, struct ha_design *design,
         }
     }
     for (uint32_t i = 0; i < n; i++) {
+        if (list[i].release[0] != '\0') {
+            ha_design_note_as(
+                design, ha_assumed(HA_MAJOR, "the Helm release is %s", list[i].release),
+                "the Helm release is taken to be \"%.60s\", as in the selector of a "
+                "PDB (--release names another)",
+                list[i].release);
+        }
         ha_design_add_budget(design, ha_budget_object_read(&in, list[i].object),
                              list[i].workloads);
     }

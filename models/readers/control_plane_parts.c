@@ -175,19 +175,23 @@ static void write_about(struct ha_design *design)
     }
 }
 
-/* Clients use the server in their kubeconfig, or else the Service's externalIPs. A
- * server at localhost stands for port forwarding, and one with ".svc" for
- * the Service itself. */
+/* Clients use the server in their kubeconfig, or else the Service's externalIPs, or
+ * else the endpoint. A server at localhost stands for port forwarding, and one with
+ * ".svc" for the Service itself. */
 static const struct ha_yaml *list_addresses(struct ha_design *design)
 {
     const char *server = ha_yaml_text_at(design->values, "exportKubeConfig.server");
+    const struct ha_yaml *external =
+        design->addresses != NULL /* from the manifest of a Service */
+            ? design->addresses
+            : ha_yaml_at(design->values, "controlPlane.service.spec.externalIPs");
     struct ha_yaml *list = ha_yaml_new_list(&design->arena);
 
     if (server[0] == '\0' || ha_has_any(server, "//localhost|//127.|.svc")) {
-        return design->addresses != NULL /* from the manifest of a Service */
-                   ? design->addresses
-                   : ha_yaml_at(design->values,
-                                "controlPlane.service.spec.externalIPs");
+        server = ha_yaml_text_at(design->values, "controlPlane.endpoint");
+        if (server[0] == '\0' || ha_yaml_count(external) > 0) {
+            return external;
+        }
     }
     ha_yaml_append(&design->arena, list,
                    ha_yaml_new_scalar(&design->arena, server, false));

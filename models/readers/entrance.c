@@ -2,7 +2,7 @@
 /*
  * An entrance at one machine's address fails with that machine, however many replicas
  * stand behind it. This one rule serves the endpoint in an installer's file, the server
- * in a vCluster's kubeconfig, the address of a Kamaji tenant, and the externalIPs of a
+ * in a vCluster's kubeconfig, the endpoint of its private nodes, the address of a Kamaji tenant, and the externalIPs of a
  * Service.
  *
  * Clients that have several addresses are taken to try them all. An address that no
@@ -18,13 +18,17 @@
 
 const char *ha_endpoint_host(struct sim_arena *arena, const char *endpoint)
 {
-    const char *host = endpoint != NULL ? strstr(endpoint, "//") : NULL;
+    const char *text = endpoint != NULL ? endpoint : "";
+    const char *scheme = strstr(text, "//");
+    const char *host = scheme != NULL ? scheme + 2 : text;
 
-    if (host == NULL) {
-        return endpoint != NULL ? endpoint : "";
+    if (host[0] == '[') {
+        return sim_arena_strndup(arena, host + 1, strcspn(host + 1, "]"));
     }
-    return host[2] == '[' ? sim_arena_strndup(arena, host + 3, strcspn(host + 3, "]"))
-                          : sim_arena_strndup(arena, host + 2, strcspn(host + 2, ":/"));
+    if (scheme == NULL && strchr(host, ':') != strrchr(host, ':')) {
+        return host; /* an IPv6 address without a port */
+    }
+    return sim_arena_strndup(arena, host, strcspn(host, ":/"));
 }
 
 void ha_address_add(struct ha_layers *l, const char *machine, const char *address)
@@ -33,6 +37,33 @@ void ha_address_add(struct ha_layers *l, const char *machine, const char *addres
         ha_yaml_push_entry(l->arena, l->owners, address, l->owners->place,
                            ha_yaml_new_scalar(l->arena, machine, false));
     }
+}
+
+/* Does the name have this address as some of its parts, with dots or dashes? Such are
+ * the names of nip.io and sslip.io, and those that clouds give to machines. The
+ * "::" of an IPv6 address has become " :" (printable.h). */
+static bool spells(const char *name, const char *address)
+{
+    for (const char *part = name; *part != '\0'; part += strcspn(part, ".-")) {
+        size_t n = 0;
+
+        part += strspn(part, ".-");
+        while (address[n] != '\0' &&
+               (part[n] == address[n] ||
+                (part[n] == '-' && strchr(".: ", address[n]) != NULL))) {
+            n++;
+        }
+        if (address[n] == '\0' && (part[n] == '.' || part[n] == '-')) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_address(const char *text)
+{
+    return strchr(text, ':') != NULL ||
+           (text[strspn(text, "0123456789.")] == '\0' && strchr(text, '.') != NULL);
 }
 
 /* The name "m1" also stands for m1.example.org. */
@@ -44,7 +75,8 @@ const char *ha_address_owner(const struct ha_layers *l, const char *endpoint)
         const struct ha_entry *e = &l->owners->entry[i];
         const size_t n = strlen(e->key);
 
-        if (strncmp(host, e->key, n) == 0 && strchr(".", host[n]) != NULL) {
+        if ((strncmp(host, e->key, n) == 0 && strchr(".", host[n]) != NULL) ||
+            (is_address(e->key) && spells(host, e->key))) {
             return e->value->text;
         }
     }
@@ -89,6 +121,16 @@ void ha_entrance_read(struct ha_layers *l, struct ha_design *design)
     }
     add_nodes(l, l->nodes, "metadata.name");
     add_nodes(l, ha_yaml_get(l->host, "nodes"), "name");
+
+    const struct ha_yaml *endpoint =
+        ha_yaml_at(design->values, "controlPlane.endpoint");
+    const char *joined = ha_address_owner(l, ha_yaml_text(endpoint, ""));
+
+    if (joined != NULL) { /* Private nodes need it, whatever other clients use. */
+        ha_tree_set_tree(l->arena, nodes, joined, endpoint);
+        design->host.entrance = nodes;
+        return;
+    }
     for (uint32_t i = 0; i < list->n; i++) {
         const char *owner = ha_address_owner(l, ha_yaml_text(list->item[i], ""));
 

@@ -5,7 +5,7 @@
 
 #include "models/readers/layers.h"
 
-/* Returns the name or address in a URL, any other text as it is, and "" for NULL. */
+/* Returns the name or address in a URL or in HOST:PORT, and "" for NULL. */
 const char *ha_endpoint_host(struct sim_arena *arena, const char *endpoint);
 
 /* Notes that a machine has this address, which may be NULL. Its name is one of them. */

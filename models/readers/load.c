@@ -24,6 +24,7 @@
  * The name of the design comes from a file, or else is the name of the first file that
  * holds values ("three" for three.yaml). The Helm release: release_name.c.
  */
+#include "models/design/syncer.h"
 #include "models/readers/load.h"
 
 #include <stdio.h>
@@ -429,6 +430,7 @@ static int read_existing(struct loader *ld)
     ha_design_note_large_pods(ld->design);
     ha_entrance_read(ld->layers, ld->design);
     ha_installed_doubt_zones(ld->layers, ld->design);
+    ha_syncer_add_doubts(ld->design, ld->request->service);
     return code != 0 ? code : ha_bound_volumes_read(ld->layers, ld->design, ld->in.err);
 }
 

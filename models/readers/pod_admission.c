@@ -21,6 +21,7 @@
 #include "models/design/syncer.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/chart/rules_placement.h"
+#include "models/text/units.h"
 
 static const char *const resources[] = {"cpu", "memory", "ephemeral-storage"};
 enum { N_RESOURCES = sizeof(resources) / sizeof(*resources) };
@@ -40,7 +41,7 @@ static const char *broken_bound(const struct ha_yaml *item, const struct ha_yaml
     const int64_t least = ha_amount_in(ha_yaml_get(item, "min"), resource, 0);
     const int64_t most = ha_amount_in(ha_yaml_get(item, "max"), resource, INT64_MAX);
     const struct ha_yaml *ratios = ha_yaml_get(item, "maxLimitRequestRatio");
-    double ratio = 0;
+    int64_t thousandths = 0;
 
     if (request < least || (limit > 0 && limit < least)) {
         *why = request == 0 ? "they have no request" : "they ask for less";
@@ -51,8 +52,9 @@ static const char *broken_bound(const struct ha_yaml *item, const struct ha_yaml
         (limit == 0 && most < INT64_MAX && is_for_pods(item))) {
         return "max";
     }
-    if (ha_yaml_double(ha_yaml_get(ratios, resource), &ratio) &&
-        (limit == 0 || (double)limit > ratio * (double)request)) {
+    if (ha_units_read_cpu(ha_yaml_text(ha_yaml_get(ratios, resource), ""),
+                          &thousandths) == NULL &&
+        (limit == 0 || 1000 * (double)limit > (double)thousandths * (double)request)) {
         return "maxLimitRequestRatio";
     }
     return NULL;
@@ -147,7 +149,9 @@ static int check_item(struct sim_arena *arena, const struct ha_yaml *item,
 int ha_admit_pods(struct ha_design *design, const struct ha_workload *w,
                   struct sim_err *err)
 {
-    const struct ha_yaml *chart = ha_syncer_limit_range(design, w->synced_by != NULL);
+    const bool is_inside = w->synced_by != NULL;
+    const struct ha_yaml *chart = ha_syncer_limit_range(
+        design, is_inside || w->is_store ? w->object : NULL, is_inside);
     int code = ha_rules_placement(ha_yaml_get(w->pod_template, "spec"), false, err);
 
     code = code != 0 ? code : check_item(&design->arena, chart, w, err);

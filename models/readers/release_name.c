@@ -110,6 +110,7 @@ int ha_release_name(const struct ha_layers *l, const char *flag,
     const char *source;
 
     search(ha_yaml_get(l->values, "controlPlane"), true, &found);
+    design->is_release_given = flag != NULL || l->release != NULL;
     if (flag != NULL) {
         *release = design->release = flag;
         return check_flag(arena, flag, err);

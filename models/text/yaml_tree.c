@@ -139,7 +139,15 @@ bool ha_yaml_int(const struct ha_yaml *node, int64_t *value)
 {
     char *end;
     long long number;
+    double real;
 
+    /* Helm prints a million as 1e+06, and kubectl makes a whole number of it again. */
+    if (node != NULL && node->kind == HA_YAML_SCALAR && node->is_plain &&
+        strpbrk(node->text, "eE") != NULL && ha_yaml_double(node, &real) &&
+        real == floor(real) && fabs(real) < 0x1p53) {
+        *value = (int64_t)real;
+        return true;
+    }
     if (node == NULL || node->kind != HA_YAML_SCALAR || node->length == 0 ||
         strspn(node->text, "+-0123456789") != node->length) {
         return false;

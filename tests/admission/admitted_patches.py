@@ -9,6 +9,9 @@ sample, and a pod of each template before and after it. An update may be refused
 immutable field of a StatefulSet, and only if the patch has a migration; that StatefulSet is
 then created anew. For vCluster values, the objects are those that nines renders.
 
+A pod inside a vCluster meets two API servers. So the pod that the server returns is sent to it
+again, as the syncer sends it to the host cluster.
+
 The rules are those that NINES lists, so a rule without a sample fails the check.
 
 No patch may lower a request or a limit of a pod as the server admits it. Generated designs under
@@ -25,7 +28,7 @@ from pathlib import Path
 import yaml
 
 from api_server import api_server
-from rule_samples import PATCHED, TEMPTING, WITHOUT_OBJECTS
+from rule_samples import PATCHED, SYNCED, TEMPTING, WITHOUT_OBJECTS
 
 sys.path.append(str(Path(__file__).parents[1] / "laws"))
 from patch_laws import check_not_lowered, under_limit_range  # noqa: E402
@@ -63,7 +66,8 @@ def complete(workload, objects):
 def objects_of(path):
     documents = list(yaml.safe_load_all(path.read_text()))
     if "controlPlane" not in documents[0]:
-        objects = [doc for doc in documents if doc["kind"] not in ("Host", "Node")]
+        objects = [doc for doc in documents
+                   if doc.get("kind") not in ("Host", "Node", "Workloads", None)]
     else:
         rendered = list(yaml.safe_load_all(output(PRINT_OBJECTS, path)))
         objects = [thing for thing in rendered if thing["kind"] in POLICIES + WORKLOADS]
@@ -78,12 +82,34 @@ def objects_of(path):
 def pod_of(workload):
     template = copy.deepcopy(workload["spec"]["template"])
     template["metadata"]["name"] = workload["metadata"]["name"]
-    template["metadata"]["labels"]["pod-template-hash"] = "1"
+    if workload["kind"] == "Deployment":
+        template["metadata"]["labels"]["pod-template-hash"] = "1"
     for claim in workload["spec"].get("volumeClaimTemplates", []):
         name = claim["metadata"]["name"]
         template["spec"].setdefault("volumes", []).append(
             {"name": name, "persistentVolumeClaim": {"claimName": name}})
     return {"apiVersion": "v1", "kind": "Pod", **template}
+
+
+def is_synced(path, pod):
+    return "runsIn: vcluster" in path.read_text() or "coredns" in pod["metadata"]["name"]
+
+
+def create_pods(kubectl, space, pods, when):
+    """Returns the pods as the server has admitted them."""
+    done = kubectl("create", "--dry-run=server", "-n", space, "-f", "-",
+                   "-o", "jsonpath={@}{'\\n'}", objects=pods)
+    assert done.returncode == 0, f"a pod {when}: {done.stderr}"
+    return [json.loads(line) for line in done.stdout.splitlines()]
+
+
+def admit_copies(kubectl, space, path, when):
+    pods = [pod_of(thing) for thing in objects_of(path) if thing["kind"] in WORKLOADS]
+    synced = [pod for pod in pods if is_synced(path, pod)]
+    if synced:
+        copies = [{**pod, "metadata": {key: pod["metadata"][key] for key in ("name", "labels")},
+                   "status": {}} for pod in create_pods(kubectl, space, synced, when)]
+        create_pods(kubectl, space, copies, f"that is synced {when}")
 
 
 def admit(kubectl, space, objects, when, has_migration=False):
@@ -93,17 +119,15 @@ def admit(kubectl, space, objects, when, has_migration=False):
         kubectl("delete", "statefulsets", "--all", "-n", space)
         done = kubectl("apply", "-n", space, "-f", "-", objects=objects)
     assert done.returncode == 0, f"{when}: {done.stderr}"
-    done = kubectl("create", "--dry-run=server", "-n", space, "-f", "-",
-                   "-o", "jsonpath={@}{'\\n'}",
-                   objects=[pod_of(thing) for thing in objects if thing["kind"] in WORKLOADS])
-    assert done.returncode == 0, f"a pod {when}: {done.stderr}"
+    pods = [pod_of(thing) for thing in objects if thing["kind"] in WORKLOADS]
     return {(pod["metadata"]["name"], container["name"]): container["resources"]
-            for pod in map(json.loads, done.stdout.splitlines())
+            for pod in create_pods(kubectl, space, pods, when)
             for container in pod["spec"]["containers"]}
 
 
 def admit_patched(kubectl, space, path, before, has_migration=False):
     after = admit(kubectl, space, objects_of(path), "after the patch", has_migration)
+    admit_copies(kubectl, space, path, "after the patch")
     assert before, "the server has returned no pod"
     check_not_lowered(before.values(), [after[key] for key in before])
 
@@ -158,6 +182,20 @@ def judge_generated(kubectl, space, path):
     return "not lowered"
 
 
+def judge_synced(kubectl, space, path):
+    assert kubectl("create", "namespace", space).returncode == 0
+    answer = output(NINES, "run", path, "--service", "web", "--years", "0.1", "--method", "crude")
+    is_doubted = "rejects a synced pod" in " ".join(answer.split())
+    try:
+        admit_copies(kubectl, space, path, "as written")
+    except AssertionError as rejection:
+        assert is_doubted and "that is synced" in str(rejection), \
+            f"only the server rejects {rejection}"
+        return "doubted and rejected"
+    assert not is_doubted, "nines doubts a pod whose copy the server admits"
+    return "synced"
+
+
 def judge_without_objects(rule, path):
     settings = settings_of(findings_of(rule, path))
     assert not settings or "ControlPlane" in path.read_text(), f"its fix sets {settings}"
@@ -173,6 +211,7 @@ def main(folder):
              for table in (PATCHED, TEMPTING, WITHOUT_OBJECTS) for text in table.get(rule, [])]
     if not CHOSEN:
         cases += [(f"seed {seed}", None, under_limit_range(seed)) for seed in range(N_SEEDS)]
+        cases += [("a synced pod", SYNCED, text) for text in SYNCED]
     counts = collections.Counter()
     with api_server(folder) as kubectl:
         version = json.loads(kubectl("version", "-o", "json").stdout)["serverVersion"]["gitVersion"]
@@ -181,6 +220,7 @@ def main(folder):
             path.write_text(text)
             try:
                 counts[judge_without_objects(rule, path) if table is WITHOUT_OBJECTS else
+                       judge_synced(kubectl, f"case-{i}", path) if table is SYNCED else
                        judge_generated(kubectl, f"case-{i}", path) if table is None else
                        judge(kubectl, f"case-{i}", rule, path, table is PATCHED)] += 1
             except AssertionError as error:

@@ -104,6 +104,7 @@ ONE_CLAIM = kube("v1", "PersistentVolumeClaim",
                  "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}")
 PIN = f"""affinity: {{nodeAffinity: {{{REQUIRED}: {{nodeSelectorTerms: [
     {{matchExpressions: [{{key: {NODE}, operator: In, values: [w1]}}]}}]}}}}}}"""
+INSIDE = "--- {apiVersion: nines/v1, kind: Workloads, runsIn: vcluster}\n" + values()
 
 # The fix of each of these samples must change an object.
 PATCHED = {
@@ -122,16 +123,19 @@ PATCHED = {
     "wrong-key": [web(pod=apart("kubernetes.io/hostnmae")) + host(),
                   web(pod=spreads(spread(ZONE, "ScheduleAnyway"))) + BARE_NODES],
     "shared-zone": [deployed(3), web(), web() + host(), store(ETCD) + host(),
+                    web() + host() + INSIDE, store(ETCD) + host() + INSIDE,
                     store(ETCD, pod=spreads(spread(ZONE, skew=2))),
                     web(pod=spreads(*(spread(key, "ScheduleAnyway") for key in (NODE, ZONE))))],
-    "shared-node": [deployed(3), deployed(3) + host(), web() + BARE_NODES, web(4) + BARE_NODES],
+    "shared-node": [deployed(3), deployed(3) + host(), web() + BARE_NODES, web(4) + BARE_NODES,
+                    web(3) + BARE_NODES, web(4) + BARE_NODES + INSIDE, web() + BARE_NODES + INSIDE],
     "pinned-zone": [web(pod=f"nodeSelector: {{{ZONE}: a}}") + host()],
     "spot-members": [embedded() + SPOT, store(ETCD) + SPOT],
     "long-round-trip": [embedded() + host("overrides: {net.rtt.inter_zone: 130ms}")],
     "stuck-rollout": [web(3, apart(ZONE)), ONE_CLAIM + web(
         1, "volumes: [{name: data, persistentVolumeClaim: {claimName: web}}]")],
     "recreated-replicas": [web(spec="strategy: {type: Recreate}")],
-    "rollout-skew": [web(pod=spreads(spread(ZONE))) + host("zones: [a, b]")],
+    "rollout-skew": [web(pod=spreads(spread(ZONE))) + host("zones: [a, b]") + inside
+                     for inside in ("", INSIDE)],
     "no-readiness-probe": [web() + service(), store(ETCD) + service()],
     "short-liveness": [web(main="livenessProbe: {periodSeconds: 1, tcpSocket: {port: 80}}")],
     "short-prestop": [web() + service(
@@ -144,7 +148,7 @@ PATCHED = {
     "no-priority": [store(ETCD) + FULL, embedded() + FULL],
     "blocked-drains": [web() + budget("minAvailable: 2"), web() + budget("maxUnavailable: 0"),
                        deployed(3, more=chart_budget("minAvailable: 100%"))],
-    "no-budget": [web(), store(ETCD), deployed(3)],
+    "no-budget": [web(), store(ETCD), deployed(3), web() + INSIDE],
     "quorum-budget": [store(ETCD) + budget("minAvailable: 1"),
                       embedded(more=chart_budget("minAvailable: 1"))],
     "needless-volume": [deployed(3, own_keys=claim("enabled: true"))],
@@ -187,3 +191,11 @@ WITHOUT_OBJECTS = {
     "no-failsafe": [store("patroni")],
     "single-copy": [store("grafana/loki:3.5", "args: [-target=ingester, replication_factor=1]")],
 }
+
+# Pods inside a vCluster. nines must doubt exactly those whose copy the server rejects.
+KEYS = f"{OWN}, matchLabelKeys: [pod-template-hash]"
+SYNCED = [sample + service() + host() + INSIDE for sample in (
+    web(pod=spreads(spread(ZONE))), web(pod=spreads(spread(ZONE, keys=KEYS))),
+    web(pod=spreads(spread(ZONE, "ScheduleAnyway", KEYS))), web(pod=apart(NODE, KEYS)),
+    web(pod=apart(NODE, f"{OWN}, mismatchLabelKeys: [pod-template-hash]")),
+    web(pod=spreads(spread(ZONE, keys=KEYS)), kind="StatefulSet", spec="serviceName: web"))]

@@ -7,11 +7,15 @@
     resources  No request or limit of an admitted pod is lower after --write. This file works out
                the defaults by itself; tests/admission asks a real API server instead.
     drains     Each drain that ended before --write still ends, at an HPA's minimum and maximum.
+    names      The name of the file changes no selector in a patch. Each new selector matches the
+               chart's pods under every release name that the input allows.
 """
 import collections
+import hashlib
 import json
 import math
 import random
+import re
 import subprocess
 import sys
 import tempfile
@@ -143,8 +147,69 @@ def drains(program, seed, path):
     return "unchanged" if path.read_text() == text else "patched"
 
 
+def installation(rng):
+    """Returns a vCluster as one of its tools has it, the flags, and the release and namespace
+    that these give. Either is None if it is left open."""
+    def pods():
+        rule = {"maxSkew": 1, "topologyKey": "topology.kubernetes.io/zone",
+                "whenUnsatisfiable": rng.choice(["DoNotSchedule", "ScheduleAnyway"]),
+                **rng.choice([{}, {"labelSelector": {"matchLabels": {"app": "other"}}}])}
+        return {"highAvailability": {"replicas": rng.choice([3, 5])},
+                "scheduling": {"topologySpreadConstraints": rng.choice([[], [rule]])}}
+
+    values = {"controlPlane": {"statefulSet": pods(), "backingStore": {
+        "etcd": {"deploy": {"enabled": True, "statefulSet": pods()}}}}}
+    name = rng.choice(["blue", "a-tenant-with-a-name-that-is-rather-long-for-helm"])
+    target = rng.choice([None, "tenants"])
+    spec = {"targetNamespace": target} if target else {}
+    meta = {"name": name, "namespace": "tools"}
+    joined = f"{target}-{name}" if target else name
+    if len(joined) > 53:
+        joined = f"{joined[:40]}-{hashlib.sha256(joined.encode()).hexdigest()[:12]}"
+    return rng.choice([
+        (values, [], None, None), (values, [], None, None),
+        (values, ["--release", name], name, None),
+        ({"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease", "metadata": meta,
+          "spec": {**spec, "chart": {"spec": {"chart": "vcluster"}}, "values": values}},
+         [], joined, target or "tools"),
+        ({"apiVersion": "helm.cattle.io/v1", "kind": "HelmChart", "metadata": meta,
+          "spec": {**spec, "chart": "vcluster", "valuesContent": yaml.safe_dump(values)}},
+         [], name, target or "tools")])
+
+
+def new_labels(program, path, flags):
+    """Returns what the fixes select, as (is it for etcd, key, value), and the printed PDB."""
+    words = ["lint", path, *flags, "--no-price", "--fail-on", "never"]
+    findings = json.loads(nines(program, *words, "-o", "json").stdout)["findings"]
+    found = [re.fullmatch(r"(.*)\.matchLabels\.(.*)=(.*)", setting)
+             for finding in findings for setting in finding["set"]]
+    printed = re.search(r"apiVersion: policy/v1\n.*?app: vcluster-etcd\n( +release: [^\n]*)?",
+                        nines(program, *words, "--fix").stderr, re.DOTALL)
+    assert printed, "no PDB is printed"
+    return sorted(("etcd" in m[1], m[2], m[3]) for m in found if m), yaml.safe_load(printed[0])
+
+
+def names(program, seed, path):
+    rng = random.Random(seed)
+    document, flags, release, space = installation(rng)
+    answers = []
+    for name in rng.sample(["values", "prod", "vcluster", "Team_B.ha"], 2):
+        own = path.with_name(f"{name}.yaml")
+        own.write_text(yaml.safe_dump_all([document, {**FULL_HOST, "usage": "0%"}]))
+        labels, pdb = new_labels(program, own, flags)
+        assert pdb["metadata"].get("namespace") == space, f"not in {space}: {pdb}"
+        answers.append(labels + [(True, *pair)
+                                 for pair in pdb["spec"]["selector"]["matchLabels"].items()])
+    assert answers[0] == answers[1], f"the file's name matters: {answers}"
+    for is_etcd, key, value in answers[0]:
+        of_pods = {"app": "vcluster-etcd" if is_etcd else "vcluster", "release": release}
+        assert of_pods.get(key) == value, f"no pod is sure to have {key}: {value}"
+    return "patched"
+
+
 def main(program, name, first, last):
-    law, counts = {"resources": resources, "drains": drains}[name], collections.Counter()
+    law = {"resources": resources, "drains": drains, "names": names}[name]
+    counts = collections.Counter()
     for seed in range(int(first), int(last) + 1):
         with tempfile.TemporaryDirectory() as folder:
             try:

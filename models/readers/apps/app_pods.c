@@ -256,7 +256,8 @@ static const struct ha_yaml *admitted_spec(const struct ha_app *app,
 {
     struct sim_arena *arena = app->in.arena;
     const struct ha_yaml *written = ha_yaml_at(part->object, "spec.template.spec");
-    const struct ha_yaml *chart = ha_syncer_limit_range(app->design, app->is_inside);
+    const struct ha_yaml *chart =
+        ha_syncer_limit_range(app->design, part->object, app->is_inside);
     struct ha_hits hits =
         ha_index_find(&app->objects.index, ha_app_space(part->object), "LimitRange");
 

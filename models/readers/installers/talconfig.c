@@ -151,6 +151,14 @@ static int read_cluster(struct ha_layers *layers, const struct ha_installed *clu
     ha_draft_search(&d, NULL, "talconfig", cluster->doc, "");
     ha_draft_set_version(
         &d, ha_yaml_text(ha_yaml_get(cluster->doc, "kubernetesVersion"), ""));
+    if (cluster->is_host) {
+        /* An upgrade waits five minutes for the evictions, and then goes on
+         * (siderolabs/talos issue 9882; DrainTimeout in its pkg/kubernetes). */
+        struct ha_yaml *drain = ha_draft_part(&d, d.tree, "drain", HA_YAML_MAP);
+
+        ha_tree_set_plain(layers->arena, drain, "limit", "5m");
+        ha_tree_set_plain(layers->arena, drain, "forced", "true");
+    }
     return ha_machines_finish(&d, &all);
 }
 

@@ -7,7 +7,21 @@
  */
 #include <string.h>
 
+#include "models/readers/variables.h"
 #include "models/readers/wrappers/wrapper.h"
+#include "models/text/sha256.h"
+
+#define LONGEST_NAME 53
+
+/* A longer name keeps 40 characters, and gets 12 digits of its hash
+ * (fluxcd/helm-controller internal/release, ShortenName). */
+static const char *shorten(struct sim_arena *arena, const char *name)
+{
+    if (strlen(name) <= LONGEST_NAME || ha_has_variable(name)) {
+        return name;
+    }
+    return sim_arena_printf(arena, "%.40s-%.12s", name, ha_sha256(name).hex);
+}
 
 /* The chart stands in the object, or in the source that chartRef names. */
 static struct ha_release release_of(const struct ha_wrapper *w)
@@ -43,6 +57,7 @@ static struct ha_release release_of(const struct ha_wrapper *w)
         release.name = space == NULL ? ha_wrapper_name(w)
                                      : sim_arena_printf(w->layers->arena, "%s-%s",
                                                         space, ha_wrapper_name(w));
+        release.name = shorten(w->layers->arena, release.name);
     }
     return release;
 }

@@ -2,7 +2,7 @@
 /*
  * The HelmChart of k3s and RKE2. Helm gets its valuesContent, values and valuesSecrets,
  * then those of the HelmChartConfig with its name, then its set (k3s-io/helm-controller
- * pkg/controllers/chart/chart.go).
+ * pkg/controllers/chart/chart.go). Without a targetNamespace, it installs into its own.
  */
 #include "models/readers/variables.h"
 #include "models/readers/wrappers/wrapper.h"
@@ -47,11 +47,13 @@ int ha_form_k3s_helm_chart_read(struct ha_layers *layers, const struct ha_yaml *
     const struct ha_yaml *spec = ha_yaml_get(w.object, "spec");
     const struct ha_yaml *set = ha_yaml_get(spec, "set");
     const struct ha_yaml *values = ha_yaml_get(spec, "values");
-    const struct ha_release release = {.chart = ha_wrapper_text(spec, "chart"),
-                                       .version = ha_yaml_get(spec, "version"),
-                                       .name = ha_wrapper_name(&w),
-                                       .space =
-                                           ha_wrapper_text(spec, "targetNamespace")};
+    const char *space = ha_wrapper_text(spec, "targetNamespace");
+    const struct ha_release release = {
+        .chart = ha_wrapper_text(spec, "chart"),
+        .version = ha_yaml_get(spec, "version"),
+        .name = ha_wrapper_name(&w),
+        .space =
+            space != NULL ? space : ha_wrapper_text(w.object, "metadata.namespace")};
 
     if (ha_is_object_of(doc, GROUP, CONFIG)) {
         check_config(&w);

@@ -36,6 +36,10 @@ END
     tests/laws/patch_laws.py "$NINES" drains 1 20
 }
 
+@test "law: no selector in a patch rests on a file's name" {
+    tests/laws/patch_laws.py "$NINES" names 1 20
+}
+
 @test "the first step names the store and the address, and only K3s converts its store" {
     plane 'distribution: k3s, nodes: 1'
     nines compare "$t/a.yaml" --replicas 3,5 "${short[@]}" --charts "$t/c"
