@@ -3,11 +3,12 @@
  * Takes away the node of each pod in turn, and asks the scheduler for another one.
  * Nodes that an autoscaler can add count as room. All such pods are one finding,
  * because one change of the host corrects them: another node like each one that was
- * taken away.
+ * taken away. A pod that waits for its own node on purpose is no finding.
  */
 #include "models/lint/lint_nodes.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
+#include "models/lint/worst_placement.h"
 
 #define MOST_NEW 3 /* pools or single nodes in one fix */
 
@@ -48,6 +49,21 @@ static void report(struct ha_lint *lint, uint32_t pod, const struct ha_host_node
         node->name, pods.title, short_of);
 }
 
+/* That is the fix of shared-node for as many pods as nodes. The others can still lose
+ * one more. */
+static bool is_meant_to_wait(struct ha_lint *lint, uint32_t pod)
+{
+    const struct ha_lint_pods pods =
+        ha_lint_look_at(lint, lint->seating->tenant.rendered.pod[pod].workload);
+    const int32_t at = ha_lint_find_spread(&pods, HA_LINT_NODE_LABEL);
+    const struct ha_kube_pod *parsed = ha_seating_pod(lint->seating, pods.workload);
+
+    return at >= 0 && (uint32_t)at < parsed->n_spreads &&
+           ha_lint_needs_nodes_for_drain(&pods) &&
+           (uint32_t)parsed->spread[at].min_domains == pods.workload->replicas &&
+           ha_lint_min_domains(&pods, HA_LINT_NODE_LABEL) == pods.workload->replicas;
+}
+
 void ha_lint_no_room(struct ha_lint *lint)
 {
     struct ha_seating *s = lint->seating;
@@ -68,12 +84,13 @@ void ha_lint_no_room(struct ha_lint *lint)
         }
         const char *short_of = is_known ? NULL : ha_seating_lose(s, pod);
 
-        if (short_of != NULL && n == 0) {
+        if (short_of == NULL || is_meant_to_wait(lint, pod)) {
+            continue;
+        }
+        if (n == 0) {
             report(lint, pod, node, short_of);
         }
-        if (short_of != NULL) {
-            like[n++] = node;
-        }
+        like[n++] = node;
     }
     if (n > 0 && (!ha_lint_has_node_objects(lint) || ha_lint_grows_by_what_if(lint))) {
         add_nodes(lint, like, n);

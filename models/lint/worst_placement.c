@@ -233,6 +233,10 @@ void ha_lint_fix_min_domains(struct ha_lint *lint, const struct ha_lint_pods *po
     if (n_wanted > 1 &&
         (keeps_zones || n_wanted < n || (w->replicas <= n && w->most_replicas <= n))) {
         ha_lint_fix(lint, "%s.minDomains=%u", path, n_wanted);
+        if (!is_zone(key) && n_wanted == n) {
+            ha_lint_remark(lint,
+                           "While a node is down or drained, its pod stays Pending.");
+        }
     }
 }
 
