@@ -17,14 +17,16 @@
 #include "plots/shown_designs.h"
 #include "plots/slide_table.h"
 
-#define HEADING_PX    46
-#define MOST_ROW_PX   76
-#define DOT_PX        14
-#define OPEN_PX       36  /* beyond the end of the scale, for a bound */
-#define FIGURE_X      660 /* The figure and the length end here, and the cause begins. */
-#define LENGTH_X      760
-#define CAUSE_X       780
-#define PHONE_LINE_PX 18
+#define HEADING_PX  46
+#define MOST_ROW_PX 76
+#define DOT_PX      14
+#define OPEN_PX     36  /* beyond the end of the scale, for a bound */
+#define FIGURE_X    652 /* The figure and the length end here, and the cause begins. */
+#define LENGTH_X    748
+#define CAUSE_X     764
+#define TIC_PX      44 /* Tics that are closer get every second label. */
+#define MANY_ROWS   7 /* From here on, names get room from the scale, and rarely wrap. */
+#define LINE_PX     20
 
 struct scale {
     double left, right; /* in pixels */
@@ -108,7 +110,7 @@ static void put_row(struct plot_chart *chart, struct scale scale, struct line li
     const bool is_phone = chart->shape == PLOT_PHONE;
     const double edge = chart->margin + PLOT_PAD_PX;
     const double mark_px = DOT_PX + 8;
-    const double below_px = is_phone ? PHONE_LINE_PX + mark_px : 0;
+    const double below_px = is_phone ? LINE_PX + mark_px : 0;
     struct plot_cell name = {
         .font = {.size = chart->small_px, .is_bold = r->is_recommended},
         .note = line.tag,
@@ -123,14 +125,15 @@ static void put_row(struct plot_chart *chart, struct scale scale, struct line li
         plot_table_row(chart, height_px, r->is_recommended, r->name) - below_px / 2;
 
     plot_cell_put(chart, edge, y, &name);
-    put_texts(chart, line, name.font, y, chart->top - below_px + PHONE_LINE_PX / 2.0);
+    put_texts(chart, line, name.font, y, chart->top - below_px + LINE_PX / 2.0);
     for (int power = 3; pow(10, power) > scale.least_years / 2; power--) {
         const double x = x_of(scale, pow(10, power));
         const double line_px = is_phone ? mark_px : height_px;
 
         plot_box_put(chart, (struct plot_box){x, chart->top - line_px, 1, line_px},
                      CHART_RULE, "grid", "");
-        if (line.is_last && (scale.least_years > 0.005 || power % 2 != 0)) {
+        if (line.is_last &&
+            (x_of(scale, 10) - x_of(scale, 1) >= TIC_PX || power % 2 != 0)) {
             plot_label(
                 chart, x, chart->top + 16,
                 (struct plot_font){chart->small_px, CHART_QUIET, PLOT_CENTER, false},
@@ -153,7 +156,9 @@ static void put_rows(struct plot_chart *chart, const struct plot_designs *design
     const uint32_t n = s->n + (rate > 0);
 
     for (uint32_t i = 0; i < n; i++) {
-        const double room_px = plot_room_px(chart, PLOT_AXIS_PX) / (n - i);
+        /* The last row keeps room for its second line. */
+        const double room_px =
+            plot_room_px(chart, PLOT_AXIS_PX + (i + 1 < n ? LINE_PX : 0)) / (n - i);
         struct line line = {&every, "not counted above", left.name, i + 1 == n};
 
         if (i < s->n) {
@@ -171,8 +176,9 @@ static void put_rows(struct plot_chart *chart, const struct plot_designs *design
 bool plot_chart_quorum(const struct plot_designs *designs, struct plot_chart *chart)
 {
     const struct ha_summary *s = designs->decision->summary;
-    struct scale scale = chart->shape == PLOT_PHONE ? (struct scale){44, 330, 1}
-                                                    : (struct scale){240, 510, 1};
+    struct scale scale = chart->shape == PLOT_PHONE
+                             ? (struct scale){44, 330, 1}
+                             : (struct scale){s->n < MANY_ROWS ? 240 : 310, 504, 1};
     const struct ha_left_out left = ha_quorum_left_out(s);
     struct sim_arena arena;
 
@@ -182,8 +188,7 @@ bool plot_chart_quorum(const struct plot_designs *designs, struct plot_chart *ch
     sim_arena_init(&arena);
     plot_title(chart, ha_quorum_title(&arena, s), ha_quorum_subtitle(&arena, s));
     sim_arena_clear(&arena);
-    plot_foot(chart, "Lines are 95% confidence intervals. A loss counts however brief "
-                     "it is, but an election is none.");
+    plot_foot(chart, "Lines are 95% confidence intervals. Brief losses count too.");
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         while (fmax(r->row->losses.per_year.high, left.per_year) * scale.least_years >
                1) {
@@ -193,7 +198,7 @@ bool plot_chart_quorum(const struct plot_designs *designs, struct plot_chart *ch
     plot_table_begin(chart);
     chart->top += HEADING_PX;
     plot_table_heading(chart, scale.left, PLOT_LEFT, chart->width,
-                       "Years between two losses of the quorum");
+                       "Years between two losses");
     if (chart->shape != PLOT_PHONE) {
         plot_table_heading(chart, FIGURE_X, PLOT_RIGHT, chart->width, "Once in");
         plot_table_heading(chart, LENGTH_X, PLOT_RIGHT, LENGTH_X - FIGURE_X,

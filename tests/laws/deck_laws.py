@@ -156,14 +156,14 @@ def check_quorum(page, rows):
     names = [box["name"] for box in block("quorum", "boxes") if box["kind"] == "rule"]
     assert names.pop() == "Every size", names
     shown = [next(row for row in rows if row["title"] == name) for name in names]
-    *figures, common = sorted((text for text in page.body if 520 < text.left < 660
+    *figures, common = sorted((text for text in page.body if 520 < text.left < 652
                                and re.fullmatch(f"{LOSSES}|-", text.text)),
                               key=lambda text: text.middle)
     assert len(figures) == len(shown) >= 2, page
     for text, row in zip(figures, shown):
         assert check_losses(text.text, row, rows) in ("", "-"), text
         length, = [other.text for other in page.body
-                   if 660 <= other.left < 770 and abs(other.middle - text.middle) < 2]
+                   if 652 <= other.left < 755 and abs(other.middle - text.middle) < 2]
         assert (length == "-") == (row["quorum"]["median_loss_s"] is None), length
         check_figures(length, {"median_loss_s": row["quorum"]["median_loss_s"]})
     least = min(filter(None, (row["quorum"]["left_out_per_year"] for row in shown)))

@@ -82,6 +82,7 @@ def own_cell(rate):
 
 def check_cells(lines, rows):
     headings, table = read_table(lines)
+    assert "QUORUM LOST ONCE IN" in headings, f"the table has only {headings}"
     shown = []
     for cells in table:
         text = cells[headings.index("QUORUM LOST ONCE IN")]
