@@ -231,9 +231,6 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
         .own.target = at->variant.target, .lint = lint, .space = row->space};
 
     row->input = ha_input_evidence_of(&a->arena, &c);
-
-    const char *scale_in = ha_scale_in_warning(&row->input, row->demand.survive);
-
     read_workloads(a, row, lint);
     for (uint32_t i = 0; i < lint->n; i++) {
         if (row->is_guest || row->workload[lint->finding[i].workload].is_needed) {
@@ -247,13 +244,10 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
     }
     row->is_unplaced = ha_lint_is_unplaced(lint);
     row->shape = ha_audit_shape_of(a, row, &row->request, lint, false);
+    row->warnings = warnings_of(a, design);
     ha_audit_read_doubts(a, row, lint);
     if (design->reading != NULL && design->reading->unread != NULL) {
         row->unread = COPY(design->reading->unread);
-    }
-    row->warnings = warnings_of(a, design);
-    if (scale_in != NULL) {
-        ha_words_add(&row->warnings, &a->arena, scale_in);
     }
     if (row->unseen != NULL && row->n_doubts == 0) {
         ha_words_add(&row->warnings, &a->arena, row->unseen);

@@ -196,9 +196,9 @@ static uint32_t node_in_turn(const struct ha_trial *t)
     return NO_NODE;
 }
 
-/* Returns the next node of a history's batch, or NO_NODE. Providers choose it at random.
- * But a batch does most harm if it closes a whole zone, so every second one stays in
- * its zone while it can. The host's servers are drained one at a time. */
+/* Returns the next node of a history's batch, or NO_NODE. Providers choose it at
+ * random. But a batch does most harm if it closes a whole zone, so half of the batches
+ * stay in their zone while they can. The host's servers are drained one at a time. */
 static uint32_t draw_node(const struct ha_trial *t, const struct ha_batch *b)
 {
     const struct ha_kube k = view_of(t);

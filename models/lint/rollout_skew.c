@@ -7,8 +7,8 @@
  * That is a finding only if the loss of this zone then leaves too few pods. It is a
  * note if a node must also be drained for that.
  *
- * A synced pod cannot have matchLabelKeys. Without a surge, each new pod is placed after
- * an old one has gone, and so restores the spread.
+ * A synced pod cannot have matchLabelKeys. Without a surge, each new pod is placed
+ * after an old one has gone, and so restores the spread.
  */
 #include <string.h>
 

@@ -2,8 +2,8 @@
 /*
  * An entrance at one machine's address fails with that machine, however many replicas
  * stand behind it. This one rule serves the endpoint in an installer's file, the server
- * in a vCluster's kubeconfig, the endpoint of its private nodes, the address of a Kamaji tenant, and the externalIPs of a
- * Service.
+ * in a vCluster's kubeconfig, the endpoint of its private nodes, the address of a
+ * Kamaji tenant, and the externalIPs of a Service.
  *
  * Clients that have several addresses are taken to try them all. An address that no
  * machine of the input has is taken as a virtual one, or as that of a load balancer.

@@ -24,7 +24,6 @@
  * The name of the design comes from a file, or else is the name of the first file that
  * holds values ("three" for three.yaml). The Helm release: release_name.c.
  */
-#include "models/design/syncer.h"
 #include "models/readers/load.h"
 
 #include <stdio.h>
@@ -430,20 +429,17 @@ static int read_existing(struct loader *ld)
     ha_design_note_large_pods(ld->design);
     ha_entrance_read(ld->layers, ld->design);
     ha_installed_doubt_zones(ld->layers, ld->design);
-    ha_syncer_add_doubts(ld->design, ld->request->service);
     return code != 0 ? code : ha_bound_volumes_read(ld->layers, ld->design, ld->in.err);
 }
 
 /* Ordinary manifests, in place of the values. */
 static int finish_application(struct loader *ld)
 {
-    int code;
-
     ha_live_adopt(ld->layers, NULL);
     ld->host =
         ha_host_complete(ld->in.arena, ha_application_host(ld->layers, ld->design));
     ha_application_free_host(ld->layers);
-    code = read_surroundings(ld);
+    int code = read_surroundings(ld);
     code = code != 0
                ? code
                : ha_application_finish(ld->layers, ld->request, ld->design, ld->in.err);

@@ -193,5 +193,6 @@ int ha_admit_design(struct ha_design *design, const struct ha_design_request *re
                            w->title);
         }
     }
+    ha_syncer_add_doubts(design, request->service);
     return 0;
 }

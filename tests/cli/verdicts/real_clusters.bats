@@ -137,6 +137,8 @@ addressed_nodes() {
     scaler 2 6
     ends 0 "$t/web.yaml" -f "$t/hpa.yaml" -f "$t/host.yaml" --survive zone
     says "An autoscaler minimum of 3 prevents that"
+    answers 0 "any(.. | strings; contains(\"minimum of 3\"))" audit "$t/web.yaml" -f "$t/hpa.yaml" \
+        -f "$t/host.yaml" --survive zone "${quick[@]}"
     answers 0 "$warns == []" run "$t/web.yaml" -f "$t/hpa.yaml" -f "$t/host.yaml" --survive node "${quick[@]}"
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The examples of FIPS 180: an empty text, one block, and a length in a block of its own. */
+/* The examples of FIPS 180: an empty text, one block, and two blocks. */
 #include "models/text/sha256.h"
 
 #include <criterion/criterion.h>
