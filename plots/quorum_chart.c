@@ -25,7 +25,7 @@
 #define LENGTH_X    748
 #define CAUSE_X     764
 #define TIC_PX      44 /* Tics that are closer get every second label. */
-#define MANY_ROWS   7 /* From here on, names get room from the scale, and rarely wrap. */
+#define MANY_ROWS   7  /* From here on, the names get room from the scale. */
 #define LINE_PX     20
 
 struct scale {

@@ -69,7 +69,7 @@ struct ha_contender {
     /* True if the design cannot win, for example because it exceeds --budget or misses
      * a requirement that another design meets. */
     bool is_out;
-    /* True if only `gives_up_failure` or `lost_headroom` kept the design from winning. */
+    /* True if the design would have won but for a lost failure or lost headroom. */
     bool is_passed_over;
     /* True if the design lost `is_good` because another one has clearly less
      * downtime. */

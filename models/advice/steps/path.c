@@ -120,47 +120,6 @@ static void find_harm(struct ha_path *p)
     }
 }
 
-/* Does the step fix a single replica or member, or members without volumes? */
-static bool ends_single_point(const struct ha_step *step)
-{
-    const struct ha_lint_rule *rule =
-        step->finding != NULL ? step->finding->rule : NULL;
-
-    return rule != NULL && (rule == &ha_lint_rules[HA_LINT_temporary_data] ||
-                            (rule->is_fatal && rule->loss == HA_LOSS_OF_NODE));
-}
-
-/* A free step that is not shown to gain is tried with the small ones. A paid step has
- * no second chance, so its whole interval counts.
- *
- * A single point of failure costs few minutes in a usual year, and hours in a bad one.
- * So a paid step that ends one needs only the gain of a free step, and none at all if
- * the design then tolerates a further failure. It is then marked as a key fix. */
-static bool may_gain(struct ha_path *p, struct ha_step *step)
-{
-    const bool is_free = ha_step_is_free(step);
-    const double frac =
-        is_free || ends_single_point(step) ? HA_SMALL_FRAC : HA_WORTH_FRAC;
-
-    if (step->from != p->here || !step->saved_s.is_known ||
-        !(is_free ? step->state == HA_STEP_UNTRIED : ha_path_can_buy(p, step)) ||
-        ha_step_needs_requirement(p, step) != NULL) {
-        return false;
-    }
-    step->is_key = !is_free && ends_single_point(step) && !ha_step_gains(step, frac) &&
-                   ha_waypoint_tolerates_more(p->all, ha_path_key_fixes(p, step->to).to,
-                                              ha_path_key_fixes(p, p->here).to);
-    if (step->is_key) {
-        return true;
-    }
-    if (step->is_sharp) {
-        return ha_step_gains(step, frac);
-    }
-    return is_free ? step->least_s >=
-                         fmax(frac * step->level_s, ha_half_width(step->saved_s) / 3)
-                   : step->saved_s.high >= frac * step->level_s;
-}
-
 /* Nobody should pay for a group if one half has its gain. Returns true if it is split.
  * Single pods stay together: each of them stops the service. */
 static bool narrow_gain(struct ha_path *p, struct ha_step *group)
@@ -190,7 +149,8 @@ static struct ha_step *find_best(struct ha_path *p, enum range range)
         struct ha_step *best = NULL;
 
         for (struct ha_step *step = p->open; step != NULL; step = step->next) {
-            if (is_in(step, range) && !ha_step_adds_region(step) && may_gain(p, step) &&
+            if (is_in(step, range) && !ha_step_adds_region(step) &&
+                ha_step_may_gain(p, step) &&
                 (best == NULL || step->least_s > best->least_s)) {
                 best = step;
             }
@@ -272,9 +232,7 @@ static const char *why_too_small(struct ha_path *p, const struct ha_step *step)
 
 static void judge_paid(struct ha_path *p, struct ha_step *step, enum ha_verdict slo)
 {
-    const bool is_large = ha_step_gains(step, HA_WORTH_FRAC) ||
-                          (ends_single_point(step) && may_gain(p, step) &&
-                           (step->is_sharp || step->is_key));
+    const bool is_large = ha_step_is_worth_its_price(p, step);
 
     step->state = HA_STEP_NOT_WORTH;
     if (step->service != NULL) {
@@ -534,7 +492,8 @@ void ha_path_try_each(struct ha_path *p, struct ha_waypoints *all,
     for (struct ha_step *step = p->open; step != NULL && !is_over(p);
          step = step->next) {
         ha_step_try(p, step, false);
-        if (may_gain(p, step) || (ha_step_doubles_pods(step) && step->to != NULL)) {
+        if (ha_step_may_gain(p, step) ||
+            (ha_step_doubles_pods(step) && step->to != NULL)) {
             ha_step_try(p, step, true);
         }
     }
@@ -543,7 +502,7 @@ void ha_path_try_each(struct ha_path *p, struct ha_waypoints *all,
         if (step->state != HA_STEP_UNTRIED || !step->saved_s.is_known) {
             continue;
         }
-        if (may_gain(p, step)) {
+        if (ha_step_may_gain(p, step)) {
             step->state = HA_STEP_ADVISED;
         } else if (ha_step_is_free(step)) {
             step->state = HA_STEP_PRACTICE;

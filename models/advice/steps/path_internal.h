@@ -103,6 +103,15 @@ bool ha_step_harms(struct ha_path *path, struct ha_step *step, bool plays_losses
  * path->here to step->to. */
 void ha_path_take(struct ha_path *path, struct ha_step *step);
 
+/* ---- step_worth.c ---- */
+
+/* Returns true if the path may take this open step for its gain. After a screening run,
+ * that only means that the step deserves a precise measurement. */
+bool ha_step_may_gain(struct ha_path *path, struct ha_step *step);
+
+/* Returns true if a paid step is shown to gain enough for its price. */
+bool ha_step_is_worth_its_price(struct ha_path *path, struct ha_step *step);
+
 /* ---- free_fixes.c ---- */
 
 /* Takes the key fixes of path->here, which are the free fixes that let it tolerate more
