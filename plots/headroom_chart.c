@@ -25,6 +25,7 @@ static const struct {
                                  {"GiB of memory", 1 << 30},
                                  {"pod slots", 1},
                                  {"volume slots", 1},
+                                 {"GiB of ephemeral storage", 1 << 30},
                                  {"GPUs", 1}};
 
 /* An amount is whole, unless it is small, or rounding would hide a difference. */
@@ -86,9 +87,9 @@ static double x_of(const struct plot_chart *chart, const struct ha_pool_headroom
 static void put_bar(struct plot_chart *chart, const struct ha_pool_headroom *h,
                     const char *name, double amount, unsigned color)
 {
-    const struct ha_name text =
-        plot_words("%s %s", amount_words(h, amount).s,
-                   h->resource == HA_SCHED_OF_MEMORY ? "GiB" : units[h->resource].name);
+    const struct ha_name text = plot_words(
+        "%s %s", amount_words(h, amount).s,
+        units[h->resource].size == 1 << 30 ? "GiB" : units[h->resource].name);
     struct plot_font font = {chart->text_px, CHART_INK, PLOT_RIGHT,
                              color == CHART_GREY};
     const double y = chart->top + BAR_PX / 2.0;

@@ -11,6 +11,7 @@ const char *const cli_resource_name[HA_SCHED_N_RESOURCES] = {
     [HA_SCHED_OF_MEMORY] = "memory",
     [HA_SCHED_OF_PODS] = "pods",
     [HA_SCHED_OF_VOLUMES] = "volumes",
+    [HA_SCHED_OF_STORAGE] = "ephemeral_storage",
     [HA_SCHED_OF_DEVICES] = "gpus"};
 
 /* ---- the verdict ---- */

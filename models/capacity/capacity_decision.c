@@ -223,7 +223,8 @@ const char *ha_capacity_objection(const struct ha_capacity_decision *d,
             return "would leave a pool without nodes";
         }
     }
-    return row->size.is_price_estimate && !row->is_current && d->focus->size.n > 0
+    return row->size.is_price_estimate && !d->focus->size.is_price_estimate &&
+                   d->focus->size.n > 0
                ? "have only an estimated price"
                : NULL;
 }

@@ -150,7 +150,8 @@ static uint32_t deciding_pool(const struct ha_capacity *c,
     double most = 0;
 
     for (uint32_t i = 0; i < c->pools->n; i++) {
-        const struct ha_pool_amounts *a = &c->use[i].of[ha_pool_scarcest(&c->use[i])];
+        const struct ha_pool_amounts *a =
+            &c->use[i].of_span[ha_pool_scarcest(&c->use[i])];
         const double rank =
             changes(c, plan, i) +
             a->requested / (1 + a->requested + a->left[ha_capacity_top(c)]);
@@ -166,20 +167,19 @@ static uint32_t deciding_pool(const struct ha_capacity *c,
 static void add_state(struct ha_pool_headroom *h, const struct ha_pools *all,
                       const struct ha_pool_use *use, uint32_t i)
 {
-    const struct ha_node_set set =
-        ha_node_set_of(all, use, HA_BIT_OF(all->pool[i].leader));
-    const double *left = use[i].of[h->resource].left;
+    const struct ha_node_set set = ha_node_set_of(all, use, use[i].span);
+    const double *left = use[i].of_span[h->resource].left;
     struct ha_pool_state *state = &h->state[h->n_states++];
 
-    *state =
-        (struct ha_pool_state){set.n_nodes, 0, left[HA_RESERVE_FIT], left[h->reserve]};
-    /* If pools share their pods, that fraction is of all of them. */
-    h->has_waiting_pods =
-        !use[i].is_shared && use[i].after[h->reserve].requested_frac * state->left <
-                                 SAME_FRAC * h->requested;
+    *state = (struct ha_pool_state){set.n_nodes, .usable = left[HA_RESERVE_FIT],
+                                    left[h->reserve]};
+    h->has_waiting_pods = use[i].after[h->reserve].requested_frac * state->left <
+                          SAME_FRAC * h->requested;
     for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
         state->n_zones += set.n_in_zone[z] > 0;
     }
+    state->step = use[i].of[h->resource].offer *
+                  (state->n_zones - (h->reserve == HA_RESERVE_ZONE));
 }
 
 /* Today's sums must fall short if and only if the verdict does, for the resource that
@@ -188,11 +188,9 @@ static void add_state(struct ha_pool_headroom *h, const struct ha_pools *all,
 static bool shows_verdict(const struct ha_pool_headroom *h, const struct ha_capacity *c)
 {
     const struct ha_pool_state *last = &h->state[h->n_states - 1];
-    const double step = (h->reserve == HA_RESERVE_ZONE ? last->left : last->usable) *
-                        last->n_zones / fmax(last->n_nodes, 1);
 
     if (h->requested == 0 || last->left < h->requested ||
-        (h->n_states > 1 && last->left - step >= h->requested)) {
+        (h->n_states > 1 && last->left - last->step >= h->requested)) {
         return false;
     }
     if (c->today.lack == HA_LACKS_NOTHING) {
@@ -201,6 +199,24 @@ static bool shows_verdict(const struct ha_pool_headroom *h, const struct ha_capa
     return c->today.lack == HA_LACKS_ROOM && h->state->left < h->requested &&
            (h->pool != NULL ||
             strcmp(c->today.short_of, ha_short_of_resource[h->resource]) == 0);
+}
+
+/* Names the leaders of a span, as in "old + new". Returns NULL if it has them all. */
+static const char *span_name(struct sim_arena *arena, const struct ha_pools *all,
+                             uint64_t span)
+{
+    const char *name = NULL;
+    bool has_all = true;
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        has_all &= (span & HA_BIT_OF(all->pool[i].leader)) != 0;
+        if ((span & HA_BIT_OF(i)) != 0 && all->pool[i].leader == i) {
+            const char *own = ha_pool_group_name(arena, all, i);
+
+            name = name != NULL ? sim_arena_printf(arena, "%s + %s", name, own) : own;
+        }
+    }
+    return has_all ? NULL : name;
 }
 
 /* The counts of a what-if are for the largest failure, so its headroom is too. */
@@ -212,16 +228,14 @@ static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
     const struct ha_nodes_needed *own = is_short ? ha_capacity_order(c) : d->saving;
     const uint32_t i = deciding_pool(c, own);
     struct ha_pool_headroom h = {
-        ha_pools_count_leaders(c->pools) > 1 ? ha_pool_group_name(arena, c->pools, i)
-                                             : NULL,
-        resource_of(c, i),
+        span_name(arena, c->pools, c->use[i].span), resource_of(c, i),
         .reserve =
             is_short && d->n == 1 ? ha_capacity_setting(c, i) : ha_capacity_top(c)};
 
     if (h.resource == HA_SCHED_N_RESOURCES) {
         return h;
     }
-    h.requested = c->use[i].of[h.resource].requested;
+    h.requested = c->use[i].of_span[h.resource].requested;
     h.failure =
         h.reserve != HA_RESERVE_FIT ? ha_limit_failure(arena, c, h.reserve, i) : NULL;
     add_state(&h, c->pools, c->use, i);

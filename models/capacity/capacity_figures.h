@@ -48,6 +48,7 @@ struct ha_pool_headroom {
     struct ha_pool_state {
         uint32_t n_nodes, n_zones;
         double usable, left; /* before and after the failure */
+        double step;         /* what a node of the pool in each zone adds to `left` */
     } state[2];
 };
 

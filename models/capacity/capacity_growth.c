@@ -31,11 +31,19 @@ const struct ha_capacity *ha_growth_first_short(const struct ha_growth *g)
     return NULL;
 }
 
+static bool needs_order(const struct ha_capacity *c)
+{
+    return ha_capacity_order(c)->n > c->today.n_nodes;
+}
+
 const struct ha_capacity *ha_growth_first_order(const struct ha_growth *g)
 {
     for (const struct ha_capacity *c = g->point; c < g->point + g->n_points; c++) {
-        if (ha_capacity_order(c)->n > c->today.n_nodes) {
-            return c;
+        if (needs_order(c)) {
+            return g->beyond != NULL && g->beyond->n_tenants < c->n_tenants &&
+                           needs_order(g->beyond)
+                       ? g->beyond
+                       : c;
         }
     }
     return NULL;
@@ -48,12 +56,9 @@ const struct ha_capacity *ha_growth_deciding(const struct ha_growth *g)
     if (first == NULL || ha_growth_is_around(g)) {
         return &g->point[g->asked];
     }
-    for (const struct ha_capacity *c = g->step; c < g->step + g->n_steps; c++) {
-        if (c->n_tenants < first->n_tenants && ha_capacity_is_short(c)) {
-            return c;
-        }
-    }
-    return first;
+    const struct ha_capacity *full = ha_growth_first_order(g);
+
+    return full != NULL ? full : first;
 }
 
 /* ---- where today's nodes end ---- */
@@ -62,7 +67,7 @@ struct ending {
     const struct ha_capacity_request *request;
     enum ha_reserve reserve;
     bool needs_up;
-    bool is_count; /* The nodes are a count, which no autoscaler helps. */
+    bool is_count; /* The nodes are a count: fresh, and without an autoscaler. */
 };
 
 static bool is_over(const struct ending *e, const struct ha_standing *s)
@@ -75,11 +80,13 @@ static bool has_ended(void *context, int32_t n_tenants)
     const struct ending *e = context;
     const struct ha_capacity_request q =
         ha_capacity_scaled(e->request, (uint32_t)n_tenants);
+    const struct ha_fleet_order order = {
+        .seed = q.study->seed, .is_fresh = e->is_count, .reserve = e->reserve};
     struct ha_fleet fleet;
     struct sim_err err;
 
     if (sim_study_is_interrupted(q.study) ||
-        ha_capacity_place(&fleet, &q, q.study->seed, &err) != 0) {
+        ha_capacity_place_as(&fleet, &q, order, &err) != 0) {
         return true;
     }
     fleet.scale_up_s = e->is_count ? -1 : fleet.scale_up_s;
@@ -136,9 +143,10 @@ static int search_point(const struct grower *w, uint32_t n_tenants, const char *
                         struct ha_capacity *out)
 {
     const struct ha_capacity_request q = ha_capacity_scaled(w->request, n_tenants);
-    const struct ha_capacity *const *known = w->g->wish.known;
+    const struct ha_capacity *known[] = {w->g->wish.known[0], w->g->wish.known[1],
+                                         w->g->beyond};
 
-    for (int i = 0; i < 2 && type == NULL; i++) {
+    for (int i = 0; i < 3 && type == NULL; i++) {
         if (known[i] != NULL && known[i]->n_tenants == n_tenants) {
             *out = *known[i];
             return 0;
@@ -279,7 +287,6 @@ static int find_steps(const struct grower *w)
     struct ha_growth *g = w->g;
     struct ha_capacity at = g->point[0];
     const struct ha_capacity *next = g->point + 1;
-    const uint32_t beyond = g->most_tenants[g->aim] + 1;
     int rc = 0;
 
     while (rc == 0 && !has_many_steps(g) &&
@@ -306,8 +313,27 @@ static int find_steps(const struct grower *w)
             ha_capacity_raise(&at, &g->step[g->n_steps - 1]);
         }
     }
-    g->n_steps = rc == 0 && g->wish.from < beyond && beyond < g->wish.to;
-    return g->n_steps > 0 ? search_point(w, beyond, NULL, g->step) : rc;
+    g->n_steps = g->beyond != NULL && g->beyond->n_tenants < g->wish.to;
+    if (g->n_steps > 0) {
+        g->step[0] = *g->beyond;
+    }
+    return rc;
+}
+
+/* With uneven zones, today's nodes can run out between two steps. */
+static int find_beyond(const struct grower *w)
+{
+    struct ha_growth *g = w->g;
+    const uint32_t n = g->most_tenants[g->aim] + 1;
+
+    if (n <= g->wish.from || n > g->wish.to) {
+        return 0;
+    }
+    struct ha_capacity *beyond = sim_arena_alloc(w->arena, sizeof(*beyond));
+    const int rc = search_point(w, n, NULL, beyond);
+
+    g->beyond = beyond;
+    return rc;
 }
 
 int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
@@ -344,6 +370,7 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
         g->aim = (enum ha_reserve)i;
     }
     rc = search_today(&w);
+    rc = rc == 0 && wish.monthly_frac == 0 ? find_beyond(&w) : rc;
     rc = rc == 0 && wish.monthly_frac == 0 ? find_steps(&w) : rc;
     return rc == 0 && wish.sizes != NULL ? search_sizes(&w, wish.sizes) : rc;
 }

@@ -12,6 +12,11 @@ typedef bool ha_test_fn(void *context, int32_t x);
 int32_t ha_find_first(ha_test_fn *passes, void *context, int32_t least, int32_t most,
                       double guess);
 
+/* As ha_capacity_place. The request fills in what is placed, and `order` says how. */
+int ha_capacity_place_as(struct ha_fleet *fleet,
+                         const struct ha_capacity_request *request,
+                         struct ha_fleet_order order, struct sim_err *err);
+
 /* Loads the request's designs again with further settings, such as another number of
  * nodes. The new targets have a `design`, but no model. If the settings are refused, it
  * prints nothing, fills err and returns NULL. */

@@ -274,7 +274,6 @@ static void add_order(struct ha_capacity_decision *d, struct sim_arena *arena)
     /* A growing load may need its first order only later. */
     if (order == NULL && first != NULL &&
         (d->n == 1 || d->question.ask == HA_ASK_CHEAPEST)) {
-        first = ha_capacity_is_short(d->deciding) ? d->deciding : first;
         order = ha_capacity_order(first);
         when =
             TEXT("for %s%s, ", ha_tenants_words(arena, &today->today, first->n_tenants),
@@ -332,6 +331,18 @@ static const struct ha_nodes_needed *size_at(const struct ha_capacity_decision *
     return d->n > 1 ? ha_capacity_least(c) : ha_capacity_order(c);
 }
 
+/* Returns the nodes of pool i under a load if they exceed its maximum, and else 0. */
+static uint32_t too_many(const struct ha_capacity_decision *d,
+                         const struct ha_alternative *row, const struct ha_capacity *c,
+                         uint32_t i)
+{
+    const struct ha_pool *p = &c->pools->pool[i];
+    const struct ha_nodes_needed *size = size_at(d, row, c);
+    const uint32_t n = size->n > 0 ? size->pool[i].n_nodes : 0;
+
+    return p->n_limit > 0 && n > p->n_limit && (d->n > 1 || n > p->n_nodes) ? n : 0;
+}
+
 /* Says from which load on a pool of the row exceeds its maximum; or returns NULL. */
 static const char *maximum_words(struct sim_arena *arena,
                                  const struct ha_capacity_decision *d,
@@ -339,28 +350,27 @@ static const char *maximum_words(struct sim_arena *arena,
 {
     const struct ha_growth *g = row->variant->growth;
     const bool has_points = row->point != NULL && row->point == g->point;
-    const struct ha_capacity *first = has_points ? g->point : row->c;
-    const struct ha_pool *p = &first->pools->pool[i];
+    const struct ha_capacity *c = has_points ? g->point : row->c;
 
-    for (uint32_t m = 0; p->n_limit > 0 && m < (has_points ? g->n_points : 1); m++) {
-        const struct ha_nodes_needed *size = size_at(d, row, &first[m]);
-        const uint32_t n = size->n > 0 ? size->pool[i].n_nodes : 0;
-
-        if (d->n == 1 && n <= p->n_nodes) {
-            continue;
-        }
-        if (n > p->n_limit) {
-            return TEXT("the maximum of %s for %s is too low: %u are needed%s",
-                        ha_counted(arena, p->n_limit, "node"),
-                        ha_pool_words(arena, first->pools, i), n,
-                        m > 0 && g->wish.monthly_frac > 0 ? TEXT(" in month %u", m)
-                        : row->point != NULL
-                            ? TEXT(" with %s", ha_tenants_words(arena, &first->today,
-                                                                first[m].n_tenants))
-                            : "");
-        }
+    while (has_points && c < &g->point[g->n_points - 1] &&
+           too_many(d, row, c, i) == 0) {
+        c++;
     }
-    return NULL;
+    if (has_points && g->beyond != NULL && g->beyond->n_tenants < c->n_tenants &&
+        too_many(d, row, g->beyond, i) > 0) {
+        c = g->beyond;
+    }
+    if (too_many(d, row, c, i) == 0) {
+        return NULL;
+    }
+    return TEXT("the maximum of %s for %s is too low: %u are needed%s",
+                ha_counted(arena, c->pools->pool[i].n_limit, "node"),
+                ha_pool_words(arena, c->pools, i), too_many(d, row, c, i),
+                has_points && g->wish.monthly_frac > 0 && c > g->point
+                    ? TEXT(" in month %td", c - g->point)
+                : row->point != NULL
+                    ? TEXT(" with %s", ha_tenants_words(arena, &c->today, c->n_tenants))
+                    : "");
 }
 
 /* Names the maxima that the chosen row exceeds. If none is chosen, they are those of
@@ -382,6 +392,40 @@ static void add_maxima(struct ha_capacity_decision *d, struct sim_arena *arena)
         }
     }
     add(d, HA_LABEL_WARNING, all);
+}
+
+/* Explains a count that today's placement does better than. */
+static void add_luck(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_capacity *c =
+        d->focus->point != NULL ? d->focus->point : d->focus->c;
+    const struct ha_nodes_needed *fresh = ha_capacity_advised(c);
+
+    if (c->lucky != NULL) {
+        add(d, HA_LABEL_WARNING,
+            TEXT("The counts keep the pods where they run. If they are scheduled "
+                 "again, %s.",
+                 ha_no_gap_words(arena, c->lucky, NULL)));
+        return;
+    }
+    for (uint32_t i = 0; i < c->pools->n && fresh->n > 0 &&
+                         d->focus->variant->target->design.host.others != NULL;
+         i++) {
+        const char *large = c->limit[ha_capacity_top(c)][i].large_pod;
+
+        if (fresh->count[i] >=
+                c->order.count[i] + ha_pool_n_zones(&c->pools->pool[i]) &&
+            !c->use[i].is_shared) {
+            add(d, HA_LABEL_WARNING,
+                TEXT("Today's pods are better placed than the scheduler would place "
+                     "them. After an upgrade, they need %u nodes in %s%s.",
+                     fresh->count[i], ha_pool_words(arena, c->pools, i),
+                     large != NULL
+                         ? TEXT(", or %s", ha_no_gap_words(arena, large, NULL))
+                         : ""));
+            return;
+        }
+    }
 }
 
 /* The table of a what-if that chooses no cheapest row has a column for this. */
@@ -409,8 +453,9 @@ static void add_warnings(struct ha_capacity_decision *d, struct sim_arena *arena
     const struct ha_design *design = &focus->variant->target->design;
 
     add_maxima(d, arena);
+    add_luck(d, arena);
     add_outage(d, arena);
-    if (d->chosen != NULL && d->chosen->size.is_arm && !focus->size.is_arm) {
+    if (d->chosen != NULL && d->chosen->size.is_arm && !focus->c->is_arm) {
         add(d, HA_LABEL_WARNING, "All images must then be built for ARM.");
     }
     if (d->chosen != NULL && d->chosen->c->today.n_zones < 3 &&

@@ -12,6 +12,7 @@
 #include "models/capacity/capacity_decision.h"
 #include "models/design/listed_pods.h"
 #include "models/design/node_edit.h"
+#include "models/readers/host_notes.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 
@@ -70,6 +71,16 @@ static void note_nodes(struct noter *n)
         }
         lacks_disk |=
             ha_yaml_at(p->object, "status.allocatable.ephemeral-storage") == NULL;
+    }
+    for (uint32_t i = 0; i < n->c->capacity.pools->n; i++) {
+        const char *type = n->c->capacity.use[i].type;
+
+        if (type != NULL && strcmp(type, "mixed") == 0) {
+            note(
+                n,
+                ASSUMED("of unequal nodes, the emptiest go and the commonest is added"),
+                NULL);
+        }
     }
     if (who != NULL) {
         note(n, ASSUMED("the cordon on %s stays", ha_short(who, 60).s),
@@ -177,8 +188,8 @@ static void note_dump(struct noter *n, const struct ha_other_pods *dump)
 
     note(n, HA_ASSUMED, "a claim without its PersistentVolume is a zonal disk");
     note(n, HA_ASSUMED,
-         "the dump's pods stay on their nodes, and new nodes are empty; "
-         "pods that a what-if displaces are spread, and growth fills the fewest nodes");
+         "today's verdict keeps the dump's pods on their nodes; for each count, and "
+         "for a load that has grown, they are spread again in a random order");
     if (dump->n_unread > 0) {
         const char *pods = ha_counted(n->arena, dump->n_unread, "pod");
 
@@ -260,9 +271,8 @@ static void note_row(struct noter *n, const struct ha_alternative *row)
     }
     note_workers(n);
     note_failures(n, row);
-    if (row->size.is_price_estimate && !row->is_current) {
-        note(n, ASSUMED("an estimated price follows the cores"),
-             "a type's real price can be given, as in 16x64Gi=0.77/h");
+    if (row->size.is_price_estimate && row->c != &row->fleet->capacity) {
+        ha_notes_put(&n->notes, n->arena, ha_price_note(n->arena, row->name));
     }
     if (c->n_parts == 0) {
         ha_notes_add_all(&n->notes, n->arena, n->design->notes);

@@ -50,9 +50,10 @@ struct ha_capacity_request ha_capacity_scaled(const struct ha_capacity_request *
     return out;
 }
 
-int ha_capacity_place(struct ha_fleet *fleet, const struct ha_capacity_request *q,
-                      uint64_t seed, struct sim_err *err)
+int ha_capacity_place_as(struct ha_fleet *fleet, const struct ha_capacity_request *q,
+                         struct ha_fleet_order order, struct sim_err *err)
 {
+    static const uint32_t none[HA_MOST_FLEET_DESIGNS];
     const struct ha_design *list[HA_MOST_FLEET_DESIGNS];
     const struct ha_design *running[HA_MOST_FLEET_DESIGNS];
 
@@ -60,10 +61,20 @@ int ha_capacity_place(struct ha_fleet *fleet, const struct ha_capacity_request *
         list[k] = &q->target[k].design;
         running[k] = q->running != NULL ? &q->running[k].design : list[k];
     }
-    return q->is_plain ? ha_fleet_place_plain(fleet, &q->target->design,
-                                              q->n_wanted[0] / 100.0, err)
-                       : ha_fleet_place_changed(fleet, q->n_targets, list, running,
-                                                q->n_wanted, seed, err);
+    order.n_designs = q->n_targets;
+    order.design = list;
+    order.running = running;
+    order.n_wanted = q->is_plain ? none : q->n_wanted;
+    order.load_frac = q->is_plain ? q->n_wanted[0] / 100.0 : 1;
+    return ha_fleet_place_order(fleet, order, err);
+}
+
+int ha_capacity_place(struct ha_fleet *fleet, const struct ha_capacity_request *q,
+                      uint64_t seed, struct sim_err *err)
+{
+    return ha_capacity_place_as(
+        fleet, q, (struct ha_fleet_order){.seed = seed, .reserve = HA_RESERVE_ZONE},
+        err);
 }
 
 int ha_capacity_find(struct ha_capacity *out, struct sim_arena *arena,

@@ -127,6 +127,7 @@ struct ha_capacity {
     struct ha_eviction eviction;  /* on today's nodes */
     struct ha_standing today;     /* the verdict on today's nodes with this load */
     double today_usd_month;
+    bool is_arm; /* True if some of today's workers have ARM processors. */
     const struct ha_pools *pools;
     /* The usage of each of today's pools under this load. The resource requests include
      * those of pods that do not fit. */
@@ -135,11 +136,25 @@ struct ha_capacity {
      * `short_of` is NULL if the pool cannot be smaller. */
     struct ha_pool_limit {
         const char *short_of;
+        const char *large_pod; /* as in struct ha_standing */
         bool is_drain; /* True if only a drain needs that step, and no node failure. */
     } limit[HA_N_RESERVES][HA_MOST_POOLS];
+    /* For each leader, the first reserve that today's placement of its pods lacks room
+     * for, or else HA_RESERVE_FIT; and the pod that then finds no gap, or NULL. */
+    struct ha_pool_shortage {
+        enum ha_reserve reserve;
+        const char *large_pod;
+    } shortage[HA_MOST_POOLS];
+    /* If the load is unknown: the usage, in percent, up to which each pool has each
+     * reserve. */
+    uint8_t most_usage[HA_N_RESERVES][HA_MOST_POOLS];
+    /* Names a workload for which no fresh placement had room, so that the counts are
+     * for the pods where they run today; or is NULL. */
+    const char *lucky;
     /* Names a workload whose pods find no node at any size of the cluster, or is
      * NULL. */
     const char *misfit;
+    bool misfit_is_large; /* True if it fits an empty node, but finds no gap. */
     /* If `misfit` needs an unusually large worker, these name the node that runs its
      * pod today, and that node's type in the syntax of --node-sizes. Otherwise they are
      * NULL. */
@@ -234,6 +249,9 @@ struct ha_growth {
     uint32_t n_steps;
     struct ha_capacity step[HA_MOST_GROWTH_STEPS];
     bool has_all_steps;
+    /* The result for the first load that is too large for today's nodes, if that lies
+     * within a range of tenants; or NULL. */
+    const struct ha_capacity *beyond;
     /* For each node type in the wish, its result at each point. */
     const struct ha_capacity *resized[HA_MOST_NODE_SIZES];
 };
@@ -256,13 +274,13 @@ bool ha_growth_is_around(const struct ha_growth *growth);
 /* Returns the first point for which today's nodes are not enough, or NULL. */
 const struct ha_capacity *ha_growth_first_short(const struct ha_growth *growth);
 
-/* Returns the first point for which nodes must be added, or NULL. An earlier point may
- * fail for a reason that nodes do not mend. */
+/* Returns the first load for which nodes must be added, or NULL. With a monthly rate,
+ * it is a point. An earlier one may fail for a reason that nodes do not mend. */
 const struct ha_capacity *ha_growth_first_order(const struct ha_growth *growth);
 
-/* Returns the result that the first line of the output describes. That is the result
- * for the smallest load that is too large for today's nodes. If there is no such load,
- * it is the result for the load that the user asked about. */
+/* Returns the result that the first line of the output describes. That is the first
+ * load for which nodes must be added, or else the first that fails. If there is no such
+ * load, it is the one that the user asked about. */
 const struct ha_capacity *ha_growth_deciding(const struct ha_growth *growth);
 
 #endif

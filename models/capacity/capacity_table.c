@@ -87,8 +87,8 @@ const char *const ha_nodes_headings[] = {[LOAD] = "load",
                                          [ALTERNATIVE] = "alternative",
                                          NULL};
 
-const char *const ha_resource_words[] = {"CPU", "memory", "pod slots", "volume slots",
-                                         "GPUs"};
+const char *const ha_resource_words[] = {
+    "CPU", "memory", "pod slots", "volume slots", "ephemeral storage", "GPUs"};
 
 const char *ha_load_cell(struct sim_arena *arena, const struct ha_capacity *c)
 {
@@ -149,33 +149,13 @@ const char *ha_fullness_heading(const struct ha_capacity *c)
     return ha_nodes_headings[fullness_column(c, ha_capacity_top(c))];
 }
 
-/* Do the remaining nodes hold the pods of the lost ones at this usage? A usage is cut
- * into equal pods, and a node takes only whole ones. */
-static bool holds_usage(const struct ha_capacity *c, uint32_t i, double lost_frac,
-                        double usage)
-{
-    const struct ha_node_usage room =
-        ha_host_node_amounts(c->pools->pool[i].node, "allocatable");
-    const struct ha_node_usage sum = {{(int64_t)(usage * (double)room.amount[0]),
-                                       (int64_t)(usage * (double)room.amount[1])}};
-    const double n_pods = ha_plain_pods_of(&sum, false).n;
-    const double free_frac = 1 - c->today.margin_frac - usage;
-    const double n_more = floor(n_pods * free_frac / usage + HA_USAGE_ROUNDING);
-
-    return n_more * (1 - lost_frac) + HA_USAGE_ROUNDING >= n_pods * lost_frac;
-}
-
 /* Returns the usage, in whole percent, up to which pool i tolerates a failure. */
 static const char *most_cell(struct sim_arena *arena, const struct ha_capacity *c,
                              uint32_t i, enum ha_reserve failure)
 {
-    const double lost_frac = c->use[i].after[failure].lost_frac;
-    int percent = 0;
-
-    while (percent < 100 && holds_usage(c, i, lost_frac, (percent + 1) / 100.0)) {
-        percent++;
-    }
-    return lost_frac > 0 ? TEXT("%d%%", percent) : "-";
+    return c->use[i].after[failure].lost_frac > 0
+               ? TEXT("%d%%", c->most_usage[failure][i])
+               : "-";
 }
 
 /* If a size passes although its sums exceed 100%, pods have moved to another pool. */
@@ -281,8 +261,7 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     const double frac = ha_pool_requested_frac(&c->use[i], r);
     const struct ha_capacity *full = find_outgrown(c, n, i, p->n_nodes);
 
-    cell[TYPE] = *p->type != '\0' ? TEXT("%s", ha_short(p->type, 24).s)
-                                  : ha_node_type_words(arena, p->node);
+    cell[TYPE] = p->n_nodes > 0 ? c->use[i].type : ha_node_type_words(arena, p->node);
     cell[TODAY] = TEXT("%u", p->n_nodes);
     if (c->is_load_unknown) {
         for (enum ha_reserve k = HA_RESERVE_NODE; k <= ha_capacity_top(c); k++) {
@@ -522,18 +501,23 @@ static uint32_t list_rows(const struct ha_growth *g, const struct ha_capacity **
 {
     const struct ha_capacity *last = &g->point[g->n_points - 1];
     const uint32_t n_points = g->has_all_steps ? 0 : g->n_points;
-    uint32_t n_nodes = last->today.n_nodes;
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i <= g->n_steps + n_points; i++) {
-        const struct ha_capacity *c = i == 0            ? g->point
-                                      : i <= g->n_steps ? &g->step[i - 1]
-                                                        : &g->point[i - 1 - g->n_steps];
+    row[n++] = g->point;
+    if (g->beyond != NULL && g->beyond == ha_growth_first_order(g)) {
+        row[n++] = g->beyond;
+    }
+    uint32_t n_nodes =
+        (uint32_t)fmax(last->today.n_nodes, ha_capacity_order(row[n - 1])->n);
+
+    for (uint32_t i = 0; i < g->n_steps + n_points; i++) {
+        const struct ha_capacity *c =
+            i < g->n_steps ? &g->step[i] : &g->point[i - g->n_steps];
         const uint32_t n_needed = ha_capacity_order(c)->n;
 
-        if (n == 0 || (n_needed > n_nodes && c->n_tenants > row[n - 1]->n_tenants)) {
+        if (n_needed > n_nodes && c->n_tenants > row[n - 1]->n_tenants) {
             row[n++] = c;
-            n_nodes = n_needed > n_nodes ? n_needed : n_nodes;
+            n_nodes = n_needed;
         }
     }
     if (row[n - 1] != last &&
@@ -546,7 +530,7 @@ static uint32_t list_rows(const struct ha_growth *g, const struct ha_capacity **
 void ha_nodes_table_add_growth(struct ha_capacity_table *t, struct sim_arena *arena,
                                const struct ha_growth *g)
 {
-    const struct ha_capacity *row[HA_MOST_GROWTH_STEPS + HA_MOST_GROWTH_POINTS + 2];
+    const struct ha_capacity *row[HA_MOST_GROWTH_STEPS + HA_MOST_GROWTH_POINTS + 3];
     const uint32_t n = list_rows(g, row);
 
     for (uint32_t k = 0; k < n && k < MOST_ROWS; k++) {

@@ -153,6 +153,13 @@ const char *ha_workload_words(struct sim_arena *arena, const struct ha_fleet *f,
     return ha_fleet_tenant_of(f, pod)->rendered.pod[pod->pod].workload->name;
 }
 
+const char *ha_no_gap_words(struct sim_arena *arena, const char *workload,
+                            const char *failure)
+{
+    return TEXT("a large pod of %s finds no gap%s", workload,
+                failure != NULL ? TEXT(" in %s", failure) : "");
+}
+
 const char *ha_immobile_words(const struct ha_other_pod *pod)
 {
     if (pod == NULL || pod->needs_control_plane) {
@@ -264,6 +271,12 @@ static const char *shortage_reason(struct sim_arena *arena, const struct ha_stan
         return TEXT("%s cannot spread the replicas of %s for %s.", nodes, load,
                     ha_reserve_failure(arena, s, s->lacking));
     }
+    if (s->large_pod != NULL) {
+        return TEXT("%s%s are not full, but %s.", with, nodes,
+                    ha_no_gap_words(
+                        arena, s->large_pod,
+                        s->lacking != HA_RESERVE_FIT ? lacking_words(arena, s) : NULL));
+    }
     if (s->lacking != HA_RESERVE_FIT) {
         return s->n_nodes <= s->n_spare ? TEXT("%s leaves no node.",
                                                ha_reserve_failure(arena, s, s->lacking))
@@ -332,7 +345,8 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
                               ha_limit_failure(arena, c, setting, 0));
         }
         if (setting > s->lacking && s->lack == HA_LACKS_ROOM &&
-            s->lacking == HA_RESERVE_NODE && s->n_nodes > s->n_spare) {
+            s->lacking == HA_RESERVE_NODE && s->n_nodes > s->n_spare &&
+            s->large_pod == NULL) {
             words.reason =
                 TEXT("%s %u nodes run out of %s even in %s.", s->whose, s->n_nodes,
                      ha_shortage_words(s->short_of), lacking_words(arena, s));
@@ -345,7 +359,8 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
     } else if (s->lack == HA_LACKS_ROOM && ha_stranded_words(arena, c) != NULL) {
         words.lead = "Not zone-tolerant";
         words.reason = TEXT("%s.", ha_stranded_words(arena, c));
-    } else if (s->lack == HA_LACKS_ROOM && !c->is_partial && c->misfit != NULL) {
+    } else if (s->lack == HA_LACKS_ROOM && !c->is_partial && c->misfit != NULL &&
+               !c->misfit_is_large) {
         words.lead = "More workers will not help";
         words.reason =
             TEXT("%s fits no pool's node (%s).", c->misfit,
@@ -373,7 +388,7 @@ static enum ha_reserve first_limit(const struct ha_growth *g, enum ha_reserve to
 static const char *limit_words(struct sim_arena *arena, const struct ha_growth *g,
                                enum ha_reserve top)
 {
-    const struct ha_capacity *first = ha_growth_first_short(g);
+    const struct ha_capacity *first = ha_growth_first_order(g);
     const enum ha_reserve limit = first_limit(g, top);
 
     return first != NULL && first->today.lacking == limit
@@ -384,25 +399,29 @@ static const char *limit_words(struct sim_arena *arena, const struct ha_growth *
 struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
                                          const struct ha_growth *g)
 {
-    const struct ha_capacity *first = ha_growth_first_short(g);
+    const struct ha_capacity *failing = ha_growth_first_short(g);
+    const struct ha_capacity *full = ha_growth_first_order(g);
     const struct ha_standing *s = &g->point[0].today;
     const enum ha_reserve top = ha_capacity_top(g->point);
     const uint32_t most = g->most_tenants[top];
     const bool has_months = g->wish.monthly_frac > 0;
+    const struct ha_capacity *last = full != NULL ? full : &g->point[g->n_points - 1];
 
-    /* A date is the answer only if today passes, and more nodes mend the first lack. */
-    if (first != NULL && (first == g->point || !ha_capacity_is_short(first) ||
-                          most >= first->n_tenants)) {
-        return ha_capacity_words(arena, first,
-                                 has_months && first == g->point ? " now" : "");
+    /* A limit is the answer if today's nodes have room up to it, and more nodes then
+     * help. A weakness of the design does not change how many tenants fit. */
+    if (failing != NULL &&
+        (full == g->point || (most >= last->n_tenants) != (full == NULL))) {
+        const struct ha_capacity *c = ha_growth_deciding(g);
+
+        return ha_capacity_words(arena, c, has_months && c == g->point ? " now" : "");
     }
     const char *when =
-        first != NULL && has_months
-            ? TEXT(" before month %u", (uint32_t)(first - g->point))
-            : TEXT(" before you reach %s", ha_tenants_words(arena, s, most + 1));
+        full != NULL && has_months
+            ? TEXT(" before month %u", (uint32_t)(full - g->point))
+            : TEXT(" before you exceed %s", ha_tenants_words(arena, s, most));
 
-    if (first != NULL && first->pools->n > 1) {
-        return ha_order_words(arena, ha_growth_deciding(g), when);
+    if (full != NULL && full->pools->n > 1) {
+        return ha_order_words(arena, full, when);
     }
     const char *reason =
         TEXT("%s %s %s.",
@@ -410,9 +429,19 @@ struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
              most == HA_MOST_TENANTS ? "at least" : "up to",
              ha_tenants_words(arena, s, most));
 
-    if (first == NULL) {
-        return (struct ha_capacity_words){
-            true, has_months ? "Enough nodes for a year" : "Enough nodes", reason};
+    if (full != NULL) {
+        when = has_months
+                   ? when
+                   : TEXT(" before you reach %s", ha_tenants_words(arena, s, most + 1));
+        return (struct ha_capacity_words){false, TEXT("Add nodes%s", when), reason};
     }
-    return (struct ha_capacity_words){false, TEXT("Add nodes%s", when), reason};
+    if (failing != NULL) {
+        return (struct ha_capacity_words){
+            false,
+            TEXT("%s, despite enough nodes",
+                 ha_standing_words(arena, &failing->today).lead),
+            reason};
+    }
+    return (struct ha_capacity_words){
+        true, has_months ? "Enough nodes for a year" : "Enough nodes", reason};
 }

@@ -76,6 +76,11 @@ const char *ha_nodes_words(struct sim_arena *arena,
 const char *ha_workload_words(struct sim_arena *arena, const struct ha_fleet *fleet,
                               const struct ha_fleet_pod *pod);
 
+/* Returns the clause on a pod of this workload that is too large for all gaps.
+ * `failure` is NULL if that is so without any failure. */
+const char *ha_no_gap_words(struct sim_arena *arena, const char *workload,
+                            const char *failure);
+
 /* Says why this pod could not move to a new worker. The result continues a sentence
  * that begins with the workload's name, for example "has a zonal volume". Pass NULL if
  * the pod is not from a dump; the reason is then that it needs a control plane node. */

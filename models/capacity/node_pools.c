@@ -13,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/capacity/shared_pods.h"
 #include "models/design/fingerprint.h"
-#include "models/design/listed_pods.h"
 #include "models/design/node_edit.h"
 #include "models/scheduler/moved_pods.h"
 #include "models/text/printable.h"
@@ -223,6 +223,14 @@ const char *ha_node_type_words(struct sim_arena *arena, const struct ha_host_nod
                                   (double)size.amount[1] / (1 << 30));
 }
 
+bool ha_node_is_arm(const struct ha_host_node *node)
+{
+    struct ha_instance_type type;
+
+    return strcmp(ha_node_label(node->object, "kubernetes.io/arch"), "arm64") == 0 ||
+           (ha_instance_type_find(ha_node_type(node->object), &type) && type.is_arm);
+}
+
 /* ---- how full they are ---- */
 
 /* One resource of a node. */
@@ -258,9 +266,9 @@ static struct node_sum sum_node(const struct ha_fleet *f, const bool *is_confine
     return sum;
 }
 
-/* Adds up the nodes of one leader. */
+/* Adds up the nodes of some leaders, which have a bit each. */
 static struct ha_pool_amounts add_up(const struct ha_host *host,
-                                     const struct node_sum *node, uint32_t leader)
+                                     const struct node_sum *node, uint64_t leaders)
 {
     struct ha_pool_amounts sum = {0};
     struct zone_sum {
@@ -269,7 +277,7 @@ static struct ha_pool_amounts add_up(const struct ha_host *host,
     double lost[HA_N_RESERVES] = {0};
 
     for (const struct node_sum *n = node; n < node + host->n_nodes; n++) {
-        if (n->leader == leader) {
+        if ((leaders & HA_BIT_OF(n->leader)) != 0) {
             sum.allocatable += n->all;
             sum.overhead += n->overhead;
             sum.requested += n->requested;
@@ -319,7 +327,7 @@ static void note_failure(struct ha_remainder *worst, enum ha_sched_resource r,
     }
 }
 
-/* Tries each node and zone of a pool and its mates. A failed node takes its DaemonSets
+/* Tries each node and zone of a pool's span. A failed node takes its DaemonSets
  * with it, and the pods that wait for it. */
 static void find_remainders(struct ha_pool_use *use, const struct ha_fleet *f,
                             const struct node_sum *node, enum ha_sched_resource r)
@@ -329,7 +337,7 @@ static void find_remainders(struct ha_pool_use *use, const struct ha_fleet *f,
     struct portion whole = {0};
 
     for (uint32_t n = 0; n < f->n_nodes; n++) {
-        if ((use->mates & HA_BIT_OF(node[n].leader)) != 0) {
+        if ((use->span & HA_BIT_OF(node[n].leader)) != 0) {
             whole.all += node[n].usable;
             whole.used += node[n].overhead + node[n].requested;
             zone[node[n].zone].all += node[n].usable;
@@ -342,56 +350,11 @@ static void find_remainders(struct ha_pool_use *use, const struct ha_fleet *f,
                                     n_out * node[n].overhead +
                                         (double)f->staying[n][0][r]};
 
-        if ((use->mates & HA_BIT_OF(node[n].leader)) != 0) {
+        if ((use->span & HA_BIT_OF(node[n].leader)) != 0) {
             note_failure(&use->after[HA_RESERVE_NODE], r, whole, own);
             note_failure(&use->after[HA_RESERVE_ZONE], r, whole, zone[node[n].zone]);
         }
     }
-}
-
-/* Marks the pools that share pods, and returns for each pod whether it is confined to
- * its pool. `leader` is by node, and `sample` has a node of each leader. */
-static const bool *find_sharing(struct ha_pool_use *use, uint32_t n_pools,
-                                struct ha_fleet *f, const uint32_t *leader,
-                                const uint32_t *sample)
-{
-    const uint32_t n_pods = f->first_pod[f->n_nodes];
-    bool *is_confined = sim_arena_calloc(&f->arena, n_pods + 1, sizeof(bool));
-
-    for (uint32_t k = 0; k < n_pods; k++) {
-        const struct ha_fleet_pod *pod = &f->pod[k];
-        const uint32_t own = leader[pod->node];
-
-        is_confined[k] =
-            pod->pod == HA_SCHED_NONE && !f->kind->tenant.design->host.keeps_pods &&
-            !ha_fleet_needs_control_plane(f, pod) &&
-            (pod->source == NULL ||
-             (pod->source->tie == HA_UNTIED && pod->source->peers.group == 0));
-        for (uint32_t i = 0; i <= n_pools && !ha_fleet_is_daemon(f, pod); i++) {
-            if (i != own && leader[sample[i]] == i &&
-                ha_fleet_may_use(f, pod, sample[i])) {
-                is_confined[k] = false;
-                use[own].is_shared |= i < n_pools;
-                use[i].is_shared |= own < n_pools;
-            }
-        }
-    }
-    return is_confined;
-}
-
-/* Without any pods, only taints and selectors tell which pools would share them. */
-static uint64_t mates_of(const struct ha_pools *pools, const struct ha_pool_use *use,
-                         uint32_t leader, bool has_pods)
-{
-    uint64_t mates = HA_BIT_OF(leader);
-
-    for (uint32_t i = 0; i < pools->n; i++) {
-        if (pools->pool[i].kind == pools->pool[leader].kind &&
-            (!has_pods || (use[i].is_shared && use[leader].is_shared))) {
-            mates |= HA_BIT_OF(i);
-        }
-    }
-    return mates;
 }
 
 struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
@@ -402,36 +365,43 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
     /* One more entry takes the nodes that are in no pool. */
     struct ha_pool_use *use = sim_arena_calloc(arena, pools->n + 1, sizeof(*use));
     uint32_t *leader = sim_arena_calloc(&f->arena, host->n_nodes, sizeof(*leader));
-    uint32_t sample[HA_MOST_POOLS + 1] = {0}; /* a node of each leader */
+    const bool has_type =
+        *ha_yaml_text_at(all->design->host_values, "whatIf.nodeType") != '\0';
 
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         const uint32_t i = ha_pools_find(pools, &host->node[n]);
 
         leader[n] = i < pools->n ? pools->pool[i].leader : i;
-        sample[leader[n]] = n;
         use[i].n_nodes += n < f->n_nodes;
         if (n < f->n_nodes && !ha_node_is_dedicated(&host->node[n])) {
             use[i].n_in_zone[host->node[n].zone]++;
             use[i].usd_month += host->node[n].price_usd_month;
         }
-        if (use[i].type == NULL) {
-            use[i].type = ha_node_type_words(arena, &host->node[n]);
+        const char *type = ha_node_type_words(&f->arena, &host->node[n]);
+
+        if (use[i].type == NULL || strcmp(use[i].type, type) != 0) {
+            use[i].type = use[i].type == NULL ? sim_arena_strdup(arena, type) : "mixed";
         }
+        use[i].is_retyped = has_type && host->node[n].is_worker;
         use[i].is_stranded |= f->has_stranded[n];
     }
-    const bool *is_confined = find_sharing(use, pools->n, f, leader, sample);
+    const bool *is_confined = ha_pools_relate(use, pools, f, leader);
     struct node_sum *node = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*node));
 
     for (enum ha_sched_resource r = 0; r < HA_SCHED_N_RESOURCES; r++) {
         for (uint32_t n = 0; n < f->n_nodes; n++) {
             node[n] = sum_node(f, is_confined, n, r);
             node[n].leader = leader[n];
+            if (leader[n] == pools->n &&
+                !ha_sched_is_in_class(all->sched, n, HA_SCHED_UNTAINTED)) {
+                node[n].leader++; /* No sum covers a tainted server. */
+            }
         }
         for (uint32_t i = 0; i < pools->n; i++) {
-            const uint32_t own = pools->pool[i].leader;
+            const struct ha_host *fixed = &f->kind->tenant.design->host;
 
-            use[i].mates = mates_of(pools, use, own, f->first_pod[f->n_nodes] > 0);
-            use[i].of[r] = add_up(&f->kind->tenant.design->host, node, own);
+            use[i].of[r] = add_up(fixed, node, HA_BIT_OF(pools->pool[i].leader));
+            use[i].of_span[r] = add_up(fixed, node, use[i].span);
             find_remainders(&use[i], f, node, r);
         }
     }

@@ -14,6 +14,9 @@
 /* Pools beyond this number keep their size, and are not shown. */
 #define HA_MOST_POOLS 30
 
+/* As a set of pools, with a bit for each: all of them, and the nodes in no pool. */
+#define HA_ALL_POOLS UINT64_MAX
+
 /* A usage is rounded for each node. So amounts that differ by less than this share are
  * equal, and of equally full resources the first is named. */
 #define HA_USAGE_ROUNDING 5e-4
@@ -70,6 +73,9 @@ uint32_t ha_pools_count_leaders(const struct ha_pools *pools);
 const char *ha_node_type_words(struct sim_arena *arena,
                                const struct ha_host_node *node);
 
+/* Has a node ARM processors, by its label or by its instance type? */
+bool ha_node_is_arm(const struct ha_host_node *node);
+
 /* One resource of a pool, in millicores, bytes, pods, volumes or GPUs. */
 struct ha_pool_amounts {
     double allocatable;
@@ -95,15 +101,25 @@ struct ha_pool_amounts {
 struct ha_pool_use {
     uint32_t n_nodes, n_in_zone[HA_MOST_ZONES]; /* These count only its own nodes. */
     double usd_month;
-    const char *type; /* of its first node, as ha_node_type_words has it; or NULL */
+    /* As ha_node_type_words has it; "mixed" if the nodes differ; NULL without any. */
+    const char *type;
+    bool is_retyped;  /* True if a what-if has given all its nodes one type. */
+    bool has_tenants; /* True if pods of the tenants run in it. */
     struct ha_pool_amounts of[HA_SCHED_N_RESOURCES];
+    /* The pools whose sums say how full this one is: its mates, and all others that can
+     * run most of its pods. The bit after the last pool is for untainted servers. */
+    uint64_t span;
+    struct ha_pool_amounts of_span[HA_SCHED_N_RESOURCES];
+    /* The pools whose counts can depend on each other, as they share pods or tenants
+     * directly or through a third. It is HA_ALL_POOLS if no other pool is left. */
+    uint64_t part;
     bool is_shared; /* True if some pods may run both in this pool and in another. */
     /* Bit i is set for each leader that this pool is sized together with, and for its
      * own: they share their pods, and no taint or selector tells them apart. */
     uint64_t mates;
     /* True if a zone outage leaves the pool's pods no node that they may use. */
     bool is_stranded;
-    /* What each of the three cases of `left` leaves of the pool and its mates. */
+    /* What each of the three cases of `left` leaves of the pool's span. */
     struct ha_remainder {
         /* The share of the remaining nodes that is then requested, for the fullest
          * resource. Pods that wait for their node take none of it. */

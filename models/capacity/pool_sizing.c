@@ -9,9 +9,9 @@
  * wait for their volumes, or move to another pool. So the division of the *confined*
  * requests is a floor, below which no size is tried.
  *
- * A failed trial does not say which pool is too small. So all pools are raised
- * together, and then each is lowered again. For a zone outage they change by a node in
- * each zone, and otherwise by single nodes.
+ * A test judges either one pool, or several that share pods. Any of these may be too
+ * small, so they are raised together, and then each is lowered again. For a zone outage
+ * they change by a node in each zone, and otherwise by single nodes.
  *
  * No division says how pools should split the pods that they share. Only that choice
  * looks at today's sizes: such pools first return to them, and the pool that nines
@@ -33,25 +33,29 @@
 
 #define MANY_NODES 150 /* see follows_smaller_load */
 
-static uint32_t zones_of(const struct ha_size_search *s, uint32_t i)
+static uint32_t zones_of(const struct ha_size_test *test, uint32_t i)
 {
-    return ha_pool_n_zones(&s->scale.pools->pool[i]);
+    return ha_pool_n_zones(&test->search->scale.pools->pool[i]);
 }
 
 /* The number of nodes by which a pool is lowered at a time. */
-static uint32_t unit_of(const struct ha_size_search *s, uint32_t i)
+static uint32_t unit_of(const struct ha_size_test *test, uint32_t i)
 {
-    return s->reserve == HA_RESERVE_ZONE ? zones_of(s, i) : 1;
+    return test->reserve == HA_RESERVE_ZONE ? zones_of(test, i) : 1;
 }
 
-void ha_sizing_set(const struct ha_size_search *s, struct ha_host_size *size,
+void ha_sizing_set(const struct ha_size_test *test, struct ha_host_size *size,
                    uint32_t i, double n)
 {
-    const uint32_t most = ha_size_count(&s->scale.today, i) / zones_of(s, i) +
+    const struct ha_size_search *s = test->search;
+    const uint32_t most = ha_size_count(&s->scale.today, i) / zones_of(test, i) +
                           (uint32_t)s->scale.most_steps;
 
-    ha_size_spread(&s->scale, size, i,
-                   zones_of(s, i) * (uint32_t)fmin(ceil(n / zones_of(s, i)), most));
+    if (ha_test_has_pool(test, i)) {
+        ha_size_spread(&s->scale, size, i,
+                       zones_of(test, i) *
+                           (uint32_t)fmin(ceil(n / zones_of(test, i)), most));
+    }
 }
 
 /* ---- the division ---- */
@@ -63,9 +67,11 @@ struct quotient {
 
 /* Returns the nodes that a pool's requests fill, or only the confined ones, plus the
  * nodes that the failure takes. */
-static struct quotient divide(const struct ha_size_search *s, uint32_t i, bool is_floor)
+static struct quotient divide(const struct ha_size_test *test, uint32_t i,
+                              bool is_floor)
 {
-    const double n_zones = zones_of(s, i);
+    const struct ha_size_search *s = test->search;
+    const double n_zones = zones_of(test, i);
     struct quotient q = {0, NULL};
 
     for (int r = 0; r < HA_SCHED_N_RESOURCES; r++) {
@@ -77,41 +83,44 @@ static struct quotient divide(const struct ha_size_search *s, uint32_t i, bool i
         }
     }
     const double filled = ceil(q.n_nodes * (1 - HA_USAGE_ROUNDING));
-    const bool has_failure = filled > 0 && s->reserve != HA_RESERVE_FIT;
+    const bool has_failure = filled > 0 && test->reserve != HA_RESERVE_FIT;
 
     q.n_nodes = filled + (has_failure ? s->out->today.n_spare : 0);
-    if (s->reserve == HA_RESERVE_ZONE && n_zones > 1) {
+    if (test->reserve == HA_RESERVE_ZONE && n_zones > 1) {
         q.n_nodes = fmax(q.n_nodes, filled * n_zones / (n_zones - 1));
     }
     return q;
 }
 
 /* No pool is emptied, or gets fewer nodes than a smaller load needs. */
-static double floor_of(const struct ha_size_search *s, uint32_t i)
+static double floor_of(const struct ha_size_test *test, uint32_t i)
 {
+    const struct ha_size_search *s = test->search;
     const struct ha_capacity *before = s->request->before;
     const double n =
-        fmax(divide(s, i, true).n_nodes, ha_size_count(&s->scale.today, i) > 0);
+        fmax(divide(test, i, true).n_nodes, ha_size_count(&s->scale.today, i) > 0);
 
-    return before != NULL ? fmax(n, before->needed[s->reserve].count[i]) : n;
+    return before != NULL ? fmax(n, before->needed[test->reserve].count[i]) : n;
 }
 
 /* The division shows neither the gaps between the pods nor the pods that wait in a
  * failure. In a large pool these add up to many nodes, so the count for a smaller load
  * is the better guide. */
-static bool follows_smaller_load(const struct ha_size_search *s, uint32_t i)
+static bool follows_smaller_load(const struct ha_size_test *test, uint32_t i)
 {
-    const struct ha_capacity *c = s->request->before;
+    const struct ha_capacity *c = test->search->request->before;
 
-    return c != NULL && c->needed[s->reserve].count[i] > MANY_NODES;
+    return c != NULL && c->needed[test->reserve].count[i] > MANY_NODES;
 }
 
-static double guess_count(const struct ha_size_search *s, uint32_t i)
+static double guess_count(const struct ha_size_test *test, uint32_t i)
 {
-    if (!follows_smaller_load(s, i)) {
-        return fmax(divide(s, i, false).n_nodes, floor_of(s, i));
+    const struct ha_size_search *s = test->search;
+
+    if (!follows_smaller_load(test, i)) {
+        return fmax(divide(test, i, false).n_nodes, floor_of(test, i));
     }
-    const struct ha_nodes_needed *before = &s->request->before->needed[s->reserve];
+    const struct ha_nodes_needed *before = &s->request->before->needed[test->reserve];
     const enum ha_sched_resource r = ha_pool_scarcest(&s->load[i]);
     const double times =
         s->load[i].of[r].requested / fmax(before->pool[i].of[r].requested, 1);
@@ -119,18 +128,19 @@ static double guess_count(const struct ha_size_search *s, uint32_t i)
     return floor(before->count[i] * fmax(times, 1));
 }
 
-struct ha_host_size ha_sizing_start(struct ha_size_search *s)
+struct ha_host_size ha_sizing_start(const struct ha_size_test *test)
 {
+    const struct ha_size_search *s = test->search;
     struct ha_host_size size = s->scale.today;
 
     for (uint32_t i = 0; i < s->scale.pools->n; i++) {
-        double n = guess_count(s, i);
+        double n = guess_count(test, i);
 
         if (s->load[i].is_shared) { /* A smaller load has settled how the pods split. */
-            n = fmax(s->request->before != NULL ? floor_of(s, i) : n,
+            n = fmax(s->request->before != NULL ? floor_of(test, i) : n,
                      ha_size_count(&size, i));
         }
-        ha_sizing_set(s, &size, i, n);
+        ha_sizing_set(test, &size, i, n);
     }
     return size;
 }
@@ -139,7 +149,7 @@ struct ha_host_size ha_sizing_start(struct ha_size_search *s)
 
 /* A series of sizes, which a number x selects. */
 struct series {
-    struct ha_size_search *s;
+    const struct ha_size_test *test;
     const struct ha_host_size *from;
     /* If this is 0, all pools gain x steps. Otherwise these pools are cut to x units,
      * but not below `least`. */
@@ -149,15 +159,16 @@ struct series {
 
 static struct ha_host_size size_at(const struct series *all, int32_t x)
 {
-    const struct ha_size_search *s = all->s;
+    const struct ha_size_test *test = all->test;
+    const struct ha_size_search *s = test->search;
     struct ha_host_size size = *all->from;
 
     for (uint32_t i = 0; i < s->scale.pools->n; i++) {
         const uint32_t n = ha_size_count(&size, i);
-        const uint32_t fewer = unit_of(s, i) * (uint32_t)fmax(x, all->least[i]);
+        const uint32_t fewer = unit_of(test, i) * (uint32_t)fmax(x, all->least[i]);
 
         if (all->cut == 0 && x > 0) {
-            ha_sizing_set(s, &size, i, n + 1 + (x - 1.0) * zones_of(s, i));
+            ha_sizing_set(test, &size, i, n + 1 + (x - 1.0) * zones_of(test, i));
         } else if ((all->cut & HA_BIT_OF(i)) != 0 && fewer < n) {
             ha_size_spread(&s->scale, &size, i, fewer);
         }
@@ -169,18 +180,20 @@ static struct ha_size_trial *trial_at(const struct series *all, int32_t x)
 {
     const struct ha_host_size size = size_at(all, x);
 
-    return ha_trial_of(all->s, &size);
+    return ha_trial_of(all->test, &size);
 }
 
 /* Has a size with at least these nodes lacked room? The last trial is today's, which
  * must not steer the search. */
-static bool is_unlikely(const struct ha_size_search *s, struct ha_host_size size)
+static bool is_unlikely(const struct ha_size_test *test, struct ha_host_size size)
 {
+    const struct ha_size_search *s = test->search;
     bool is = false;
 
     for (const struct ha_size_trial *t = s->trials; t->next != NULL && !is;
          t = t->next) {
-        is = !t->has_pool_room[s->reserve];
+        is = t->test.pools == test->pools && t->test.is_fresh == test->is_fresh &&
+             !t->has_pool_room[test->reserve];
         for (uint32_t i = 0; i < s->scale.pools->n && is; i++) {
             is = ha_size_count(&size, i) <= ha_size_count(&t->size, i);
         }
@@ -192,18 +205,21 @@ static bool passes(void *context, int32_t x)
 {
     const struct series *all = context;
 
-    return ha_trial_passes(all->s, trial_at(all, x));
+    return ha_trial_passes(all->test, trial_at(all, x));
 }
 
-struct ha_size_trial *ha_sizing_raise(struct ha_size_search *s,
+struct ha_size_trial *ha_sizing_raise(const struct ha_size_test *test,
                                       const struct ha_host_size *size)
 {
-    struct series all = {s, .from = size};
+    const struct ha_size_search *s = test->search;
+    struct series all = {test, .from = size};
     double limit = s->n_tenant_pods;
 
     for (uint32_t i = 0; i < s->scale.pools->n; i++) {
-        limit = fmax(limit,
-                     (GIVE_UP_TIMES - 1.0) * ha_size_count(size, i) / zones_of(s, i));
+        if (ha_test_has_pool(test, i)) {
+            limit = fmax(limit, (GIVE_UP_TIMES - 1.0) * ha_size_count(size, i) /
+                                    zones_of(test, i));
+        }
     }
     const int32_t most = (int32_t)limit + GIVE_UP_STEPS;
     int32_t x = 0;
@@ -218,18 +234,19 @@ struct ha_size_trial *ha_sizing_raise(struct ha_size_search *s,
 /* Notes why a pool cannot be smaller than x units. */
 static void note_limit(const struct series *all, uint32_t i, int32_t x)
 {
-    const struct ha_size_search *s = all->s;
-    const struct quotient q = divide(s, i, true);
-    struct ha_pool_limit *limit = &s->out->limit[s->reserve][i];
+    const struct ha_size_test *test = all->test;
+    const struct quotient q = divide(test, i, true);
+    struct ha_pool_limit *limit = &test->search->out->limit[test->reserve][i];
 
     if (x > all->least[i]) {
         const struct ha_size_trial *t = trial_at(all, x - 1);
 
         limit->is_drain = t->is_for_drain;
-        limit->short_of = t->has_room[s->reserve] ? "room to spread the replicas"
-                                                  : t->short_of[s->reserve];
-    } else if (x > 1 && x == ceil(q.n_nodes / unit_of(s, i))) {
-        *limit = (struct ha_pool_limit){q.short_of, false};
+        limit->large_pod = t->large_pod[test->reserve];
+        limit->short_of = t->has_room[test->reserve] ? "room to spread the replicas"
+                                                     : t->short_of[test->reserve];
+    } else if (x > 1 && x == ceil(q.n_nodes / unit_of(test, i))) {
+        *limit = (struct ha_pool_limit){.short_of = q.short_of};
     }
 }
 
@@ -242,45 +259,51 @@ static double correct_guess(const struct series *all, double guess)
 }
 
 /* Cuts some pools to the lowest common ceiling with which a trial still passes. */
-static struct ha_size_trial *lower(struct ha_size_search *s,
-                                   const struct ha_size_trial *t, uint64_t pools,
+static struct ha_size_trial *lower(const struct ha_size_test *test,
+                                   struct ha_size_trial *t, uint64_t pools,
                                    bool keeps_today)
 {
+    const struct ha_size_search *s = test->search;
     const uint32_t first = (uint32_t)__builtin_ctzll(pools);
-    struct series all = {s, &t->size, .cut = pools};
+    struct series all = {test, &t->size, .cut = pools};
     double least = INFINITY;
     double most = 0;
 
-    SIM_CHECK(ha_trial_passes(s, t));
+    SIM_CHECK(ha_trial_passes(test, t));
+    if (!ha_test_has_pool(test, first)) {
+        return t;
+    }
     for (uint32_t i = first; i < s->scale.pools->n; i++) {
         const uint32_t kept = keeps_today ? ha_size_count(&s->scale.today, i) : 0;
 
         if ((pools & HA_BIT_OF(i)) != 0) {
-            all.least[i] = ceil(fmax(floor_of(s, i), kept) / unit_of(s, i));
+            all.least[i] = ceil(fmax(floor_of(test, i), kept) / unit_of(test, i));
             least = fmin(least, all.least[i]);
-            most = fmax(most, ceil((double)ha_size_count(&t->size, i) / unit_of(s, i)));
+            most =
+                fmax(most, ceil((double)ha_size_count(&t->size, i) / unit_of(test, i)));
         }
     }
-    const bool is_large = follows_smaller_load(s, first) && !s->load[first].is_shared;
+    const bool is_large =
+        follows_smaller_load(test, first) && !s->load[first].is_shared;
     double guess =
-        ceil(is_large ? guess_count(s, first) / unit_of(s, first)
-                      : most * t->pool[first].after[s->reserve].requested_frac);
+        ceil(is_large ? guess_count(test, first) / unit_of(test, first)
+                      : most * t->pool[first].after[test->reserve].requested_frac);
 
     /* A drain needs room in its own zone, so no zone is likely to spare a node. */
-    if (s->reserve == HA_RESERVE_NODE &&
+    if (test->reserve == HA_RESERVE_NODE &&
         s->out->limit[HA_RESERVE_ZONE][first].is_drain) {
         guess = most;
     }
-    while (guess < most && is_unlikely(s, size_at(&all, (int32_t)guess))) {
+    while (guess < most && is_unlikely(test, size_at(&all, (int32_t)guess))) {
         guess++;
     }
-    if (least <= guess && guess < most && guess * unit_of(s, first) > MANY_NODES) {
+    if (least <= guess && guess < most && guess * unit_of(test, first) > MANY_NODES) {
         guess = correct_guess(&all, guess);
     }
     const int32_t x =
         ha_find_first(passes, &all, (int32_t)least, (int32_t)most - 1, guess);
 
-    if (pools == HA_BIT_OF(first) && !keeps_today && s->shrunk == NULL &&
+    if (pools == HA_BIT_OF(first) && !keeps_today && test->shrunk == NULL &&
         s->scale.can_grow[first]) {
         note_limit(&all, first, x);
     }
@@ -291,11 +314,13 @@ static struct ha_size_trial *lower(struct ha_size_search *s,
 
 /* Takes back what a trial adds to the spot pool `spot`, if an on-demand pool can hold
  * those pods. That pool grows amply here, and shrinks later. */
-static struct ha_size_trial *prefer_on_demand(struct ha_size_search *s,
+static struct ha_size_trial *prefer_on_demand(const struct ha_size_test *test,
                                               struct ha_size_trial *t, uint32_t spot)
 {
+    const struct ha_size_search *s = test->search;
     const struct ha_pool *pool = s->scale.pools->pool;
-    const double least = fmax(floor_of(s, spot), ha_size_count(&s->scale.today, spot));
+    const double least =
+        fmax(floor_of(test, spot), ha_size_count(&s->scale.today, spot));
 
     for (uint32_t i = 0; i < s->scale.pools->n; i++) {
         const double times = (double)ha_node_capacity(pool[spot].node).amount[0] /
@@ -305,29 +330,25 @@ static struct ha_size_trial *prefer_on_demand(struct ha_size_search *s,
         struct ha_host_size size = t->size;
 
         if (more > 0 && !pool[i].is_spot) {
-            ha_sizing_set(s, &size, spot, least);
-            ha_sizing_set(s, &size, i, ha_size_count(&size, i) + more);
-            t = ha_trial_better(s, t, &size);
+            ha_sizing_set(test, &size, spot, least);
+            ha_sizing_set(test, &size, i, ha_size_count(&size, i) + more);
+            t = ha_trial_better(test, t, &size);
         }
     }
     return t;
 }
 
 /* A zone needs only one of several mates. So a pool keeps no more zones than it runs in
- * today, unless the load needs them. If it has fewer nodes than zones, a node may move
- * to a zone that a what-if adds. */
-static struct ha_size_trial *leave_zones(struct ha_size_search *s,
+ * today, unless the load needs them. If a what-if adds a zone, the nodes are dealt out
+ * anew, and the pool keeps only its last one. */
+static struct ha_size_trial *leave_zones(const struct ha_size_test *test,
                                          struct ha_size_trial *t, uint32_t i)
 {
+    const struct ha_size_search *s = test->search;
     const struct ha_host *host = &s->scale.design->host;
-    const uint16_t *today = s->scale.today.n[i];
-    const bool may_move = host->zone[host->n_zones - 1].is_added &&
-                          ha_size_count(&s->scale.today, i) < zones_of(s, i);
-    uint32_t n_kept = 0;
+    const bool may_move = host->zone[host->n_zones - 1].is_added;
+    const uint32_t n_kept = ha_size_count(&s->scale.today, i) > 0;
 
-    for (uint32_t z = 0; z < host->n_zones; z++) {
-        n_kept += today[z] > 0 && !host->zone[z].is_added;
-    }
     for (uint32_t z = host->n_zones; z-- > 0 && ha_size_count(&t->size, i) > n_kept;) {
         struct ha_host_size size = t->size;
         bool has_mate = false;
@@ -337,49 +358,53 @@ static struct ha_size_trial *leave_zones(struct ha_size_search *s,
             has_mate |= (t->pool[i].mates & HA_BIT_OF(k)) != 0 && size.n[k][z] > 0;
         }
         if (has_mate && t->size.n[i][z] == 1 &&
-            (today[z] == 0 || host->zone[z].is_added || may_move)) {
-            t = ha_trial_better(s, t, &size);
+            (may_move || s->scale.today.n[i][z] == 0)) {
+            t = ha_trial_better(test, t, &size);
         }
     }
     return t;
 }
 
-struct ha_size_trial *ha_sizing_settle(struct ha_size_search *s,
+struct ha_size_trial *ha_sizing_settle(const struct ha_size_test *test,
                                        struct ha_size_trial *t)
 {
+    const struct ha_size_search *s = test->search;
     const struct ha_pools *all = s->scale.pools;
     struct ha_host_size guessed = t->size;
 
     for (uint32_t i = 0; i < all->n; i++) {
-        const double n = unit_of(s, i) * ceil(guess_count(s, i) / unit_of(s, i));
+        const double n =
+            unit_of(test, i) * ceil(guess_count(test, i) / unit_of(test, i));
 
-        if (!t->pool[i].is_shared && n < ha_size_count(&guessed, i)) {
+        if (ha_test_has_pool(test, i) && !t->pool[i].is_shared &&
+            n < ha_size_count(&guessed, i)) {
             ha_size_spread(&s->scale, &guessed, i, (uint32_t)n);
         }
     }
-    if (all->n > 1 &&
-        !is_unlikely(s, guessed)) { /* This saves a trial for each pool. */
-        t = ha_trial_better(s, t, &guessed);
+    if (all->n > 1 && __builtin_popcountll(test->pools) > 1 &&
+        !is_unlikely(test, guessed)) { /* This saves a trial for each pool. */
+        t = ha_trial_better(test, t, &guessed);
     }
-    for (uint32_t i = 0; i < all->n && s->out->order.n == 0; i++) {
+    for (uint32_t i = 0; i < all->n && test->prefers_on_demand; i++) {
         if (all->pool[i].is_spot && t->pool[i].is_shared && !s->runs_load[i]) {
-            t = prefer_on_demand(s, t, i);
+            t = prefer_on_demand(test, t, i);
         }
     }
     for (uint32_t i = all->n; i-- > 0;) {
-        t = t->pool[i].is_shared ? lower(s, t, HA_BIT_OF(i), true) : t;
+        t = t->pool[i].is_shared ? lower(test, t, HA_BIT_OF(i), true) : t;
     }
     for (uint32_t i = 0; i < all->n; i++) {
         if (t->pool[i].mates > HA_BIT_OF(i) &&
             __builtin_ctzll(t->pool[i].mates) == (int)i) {
-            t = lower(s, t, t->pool[i].mates, false);
+            t = lower(test, t, t->pool[i].mates, false);
         }
     }
     for (uint32_t i = all->n; i-- > 0;) {
-        t = lower(s, t, HA_BIT_OF(i), false);
+        t = lower(test, t, HA_BIT_OF(i), false);
     }
-    for (uint32_t i = all->n; i-- > 0 && s->reserve == HA_RESERVE_ZONE;) {
-        t = leave_zones(s, t, i);
+    for (uint32_t i = all->n; i-- > 0 && test->reserve == HA_RESERVE_ZONE;) {
+        t = ha_test_has_pool(test, i) && s->scale.can_grow[i] ? leave_zones(test, t, i)
+                                                              : t;
     }
     return t;
 }

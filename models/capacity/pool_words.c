@@ -80,7 +80,7 @@ static const char *load_words(struct sim_arena *arena, const struct ha_capacity 
 /* The smallest reserve for which a pool must grow. */
 static enum ha_reserve first_lack(const struct ha_capacity *c, uint32_t pool)
 {
-    enum ha_reserve r = HA_RESERVE_FIT;
+    enum ha_reserve r = c->shortage[pool].reserve;
 
     while (r < ha_capacity_top(c) &&
            c->needed[r].pool[pool].n_nodes <= c->pools->pool[pool].n_nodes) {
@@ -104,6 +104,14 @@ static const char *lack_words(struct sim_arena *arena, const struct ha_capacity 
     }
     const char *failure = ha_limit_failure(arena, c, r, i);
 
+    if (c->shortage[i].large_pod != NULL) {
+        return TEXT("is not full, but %s",
+                    ha_no_gap_words(arena, c->shortage[i].large_pod,
+                                    c->shortage[i].reserve == HA_RESERVE_FIT
+                                        ? NULL
+                                        : ha_reserve_failure(arena, &c->today,
+                                                             c->shortage[i].reserve)));
+    }
     return TEXT("runs out of %s %s%s", ha_shortage_words(short_of),
                 r == HA_RESERVE_FIT ? "even without a failure" : TEXT("in %s", failure),
                 ha_kept_free_words(arena, c->today.margin_frac));
@@ -233,7 +241,7 @@ static struct change change_of(struct sim_arena *arena, struct ha_cluster_size b
     const struct ha_pool_use *from =
         k < before.pools->n ? &before.use[k] : &(struct ha_pool_use){0};
     const bool is_retyped =
-        from->type != NULL && to->type != NULL && strcmp(from->type, to->type) != 0;
+        to->is_retyped && from->type != NULL && strcmp(from->type, to->type) != 0;
     const char *nodes = TEXT("%s%s%s", ha_counted(arena, to->n_nodes, "node"),
                              is_retyped ? type_words(arena, to) : "",
                              where_words(arena, after.host, from, to));

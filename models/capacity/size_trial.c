@@ -4,6 +4,9 @@
  * and plays its losses, exactly as `nines fleet` does, until one lacks room. It serves
  * the smaller reserves too, which are sized later. No size is tried twice.
  *
+ * A trial places only the pods of the pools that it judges. So no pool is raised or
+ * kept for the Pending pods of another.
+ *
  * A node that an autoscaler may add later is no headroom, so a trial switches the
  * autoscalers off.
  */
@@ -17,11 +20,22 @@
 #include "models/capacity/capacity_words.h"
 #include "models/design/node_edit.h"
 
-void ha_trial_note(struct ha_size_search *s, struct ha_size_trial *t,
-                   struct ha_fleet *f, const struct ha_reserves *r)
+/* The name of a pod's workload must outlive the design. Returns NULL if it has none. */
+static const char *name_of(const struct ha_size_search *s, const struct ha_fleet *f,
+                           const struct ha_fleet_pod *pod)
 {
+    const char *name = ha_workload_words(s->arena, f, pod);
+
+    return name != NULL ? sim_arena_strdup(s->arena, name) : NULL;
+}
+
+void ha_trial_note(struct ha_size_trial *t, struct ha_fleet *f,
+                   const struct ha_reserves *r)
+{
+    const struct ha_size_search *s = t->test.search;
     const struct ha_host *host = &f->kind[0].tenant.design->host;
 
+    t->is_drawn = f->is_fresh;
     t->n_nodes = r->standing.n_nodes;
     t->is_for_drain = r->standing.is_for_drain;
     t->lacks_zones = r->standing.lack == HA_LACKS_ZONES;
@@ -34,17 +48,12 @@ void ha_trial_note(struct ha_size_search *s, struct ha_size_trial *t,
     t->pool = ha_pools_measure(s->arena, s->scale.pools, f);
     t->load_frac = fmax(1 + f->n_pending / fmax(f->first_pod[f->n_nodes], 1),
                         f->kind->n_wanted / fmax(f->kind->n_placed, 1));
-    if (r->refused.load != NULL) { /* the name must outlive the design */
-        t->waiting =
-            sim_arena_strdup(s->arena, ha_workload_words(s->arena, f, &r->refused));
-    }
+    t->waiting = name_of(s, f, &r->refused);
     t->usd_month = ha_nodes_usd_month(host);
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         t->is_price_estimate |=
             host->node[n].is_worker && host->node[n].is_price_estimate;
-        t->is_arm |= host->node[n].is_worker &&
-                     strcmp(ha_node_label(host->node[n].object, "kubernetes.io/arch"),
-                            "arm64") == 0;
+        t->is_arm |= host->node[n].is_worker && ha_node_is_arm(&host->node[n]);
     }
     /* What stops a virtual cluster in this placement needs no drill. */
     t->is_drilled[HA_RESERVE_NODE] = r->node.n_stopped > 0;
@@ -54,6 +63,7 @@ void ha_trial_note(struct ha_size_search *s, struct ha_size_trial *t,
         t->has_pool_room[i] = r->has_pool_room[i];
         t->stays_up[i] = r->stays_up[i];
         t->short_of[i] = r->short_of[i];
+        t->large_pod[i] = name_of(s, f, &r->large[i]);
     }
 }
 
@@ -77,9 +87,43 @@ static void stop_autoscalers(const struct ha_pools *all, uint64_t acting,
     }
 }
 
-bool ha_trial_run(struct ha_size_search *s, struct ha_size_trial *t,
-                  struct sim_err *err)
+bool ha_test_has_pool(const struct ha_size_test *test, uint32_t i)
 {
+    const struct ha_pools *all = test->search->scale.pools;
+
+    return (test->pools & HA_BIT_OF(i < all->n ? all->pool[i].leader : i)) != 0;
+}
+
+/* Places the pods that a test judges. The tenants are either all among them, or none
+ * is. */
+static int place(struct ha_fleet *fleet, const struct ha_size_test *test,
+                 struct ha_capacity_request q, struct sim_err *err)
+{
+    const struct ha_size_search *s = test->search;
+    const struct ha_host *host = &q.target->design.host;
+    struct ha_fleet_order order = {
+        .seed = q.study->seed, .is_fresh = test->is_fresh, .reserve = test->reserve};
+
+    if (test->pools != HA_ALL_POOLS) {
+        bool *is_ignored = sim_arena_calloc(s->arena, host->n_nodes, sizeof(bool));
+        bool has_tenants = false;
+
+        for (uint32_t n = 0; n < host->n_nodes; n++) {
+            is_ignored[n] =
+                !ha_test_has_pool(test, ha_pools_find(s->scale.pools, &host->node[n]));
+        }
+        for (uint32_t i = 0; i <= s->scale.pools->n; i++) {
+            has_tenants |= ha_test_has_pool(test, i) && s->load[i].has_tenants;
+        }
+        order.is_ignored = is_ignored;
+        q = q.is_plain || has_tenants ? q : ha_capacity_scaled(&q, 0);
+    }
+    return ha_capacity_place_as(fleet, &q, order, err);
+}
+
+bool ha_trial_run(struct ha_size_trial *t, struct sim_err *err)
+{
+    const struct ha_size_search *s = t->test.search;
     struct ha_capacity_request q = *s->request;
     struct ha_target *target = ha_scaled_load(&q, t->settings, s->arena, err);
     struct ha_fleet fleet;
@@ -91,24 +135,24 @@ bool ha_trial_run(struct ha_size_search *s, struct ha_size_trial *t,
         stop_autoscalers(s->scale.pools, t->autoscaled, &target[k].design);
     }
     q.target = target;
-    if (target != NULL && ha_capacity_place(&fleet, &q, q.study->seed, err) == 0) {
+    if (target != NULL && place(&fleet, &t->test, q, err) == 0) {
         const struct ha_reserves r = ha_fleet_find_reserves(
-            &fleet, s->load != NULL ? s->reserve : HA_RESERVE_ZONE, false);
+            &fleet, s->load != NULL ? t->test.reserve : HA_RESERVE_ZONE, false);
 
-        ha_trial_note(s, t, &fleet, &r);
-
+        ha_trial_note(t, &fleet, &r);
         ha_fleet_release(&fleet);
     }
     ha_scaled_free(target, q.n_targets);
     return t->n_nodes > 0;
 }
 
-static uint64_t find_autoscaled(const struct ha_size_search *s,
+static uint64_t find_autoscaled(const struct ha_size_test *test,
                                 const struct ha_host_size *size)
 {
+    const struct ha_size_search *s = test->search;
     uint64_t acting = 0;
 
-    for (uint32_t i = 0; i < s->scale.pools->n && s->keeps_autoscalers; i++) {
+    for (uint32_t i = 0; i < s->scale.pools->n && test->keeps_autoscalers; i++) {
         const struct ha_pool *p = &s->scale.pools->pool[i];
 
         if (p->n_most > p->n_nodes &&
@@ -120,40 +164,56 @@ static uint64_t find_autoscaled(const struct ha_size_search *s,
     return acting;
 }
 
-struct ha_size_trial *ha_trial_add(struct ha_size_search *s,
+struct ha_size_trial *ha_trial_new(const struct ha_size_test *test,
                                    const struct ha_host_size *size)
 {
+    const struct ha_size_search *s = test->search;
     struct ha_size_trial *t = sim_arena_calloc(s->arena, 1, sizeof(*t));
 
+    t->test = *test;
     t->size = *size;
-    t->autoscaled = find_autoscaled(s, size);
+    t->autoscaled = find_autoscaled(test, size);
     t->settings = ha_size_settings(s->arena, &s->scale, size, s->type);
-    t->next = s->trials;
-    s->trials = t;
     return t;
 }
 
-struct ha_size_trial *ha_trial_of(struct ha_size_search *s,
+/* Has a trial done all that a test would? Fresh placements are compared in only one
+ * failure, so they serve for a smaller one only if they have all passed. */
+static bool serves(const struct ha_size_trial *t, const struct ha_size_test *test)
+{
+    const struct ha_size_test *own = &t->test;
+
+    return own->pools == test->pools && own->is_fresh == test->is_fresh &&
+           (!t->is_drawn || own->reserve == test->reserve ||
+            (own->reserve > test->reserve && t->has_pool_room[own->reserve]));
+}
+
+struct ha_size_trial *ha_trial_of(const struct ha_size_test *test,
                                   const struct ha_host_size *size)
 {
-    const uint64_t autoscaled = find_autoscaled(s, size);
+    struct ha_size_search *s = test->search;
+    const uint64_t autoscaled = find_autoscaled(test, size);
 
     for (struct ha_size_trial *t = s->trials; t != NULL; t = t->next) {
-        if (t->autoscaled == autoscaled && memcmp(&t->size, size, sizeof(*size)) == 0) {
+        if (serves(t, test) && t->autoscaled == autoscaled &&
+            memcmp(&t->size, size, sizeof(*size)) == 0) {
             return t;
         }
     }
-    struct ha_size_trial *t = ha_trial_add(s, size);
+    struct ha_size_trial *t = ha_trial_new(test, size);
 
+    t->next = s->trials;
+    s->trials = t;
     if (!sim_study_is_interrupted(s->request->study)) {
-        (void)ha_trial_run(s, t, &(struct sim_err){0});
+        (void)ha_trial_run(t, &(struct sim_err){0});
     }
     return t;
 }
 
-bool ha_trial_is_tolerant(struct ha_size_search *s, struct ha_size_trial *t,
-                          enum ha_reserve reserve)
+bool ha_trial_is_tolerant(struct ha_size_trial *t, enum ha_reserve reserve)
 {
+    const struct ha_size_search *s = t->test.search;
+
     for (int i = HA_RESERVE_NODE; i <= (int)reserve; i++) {
         if (!t->is_drilled[i]) {
             t->is_drilled[i] = true;
@@ -168,42 +228,46 @@ bool ha_trial_is_tolerant(struct ha_size_search *s, struct ha_size_trial *t,
 }
 
 /* Does a trial keep each pool's declared minimum, and lose no more pods to an eviction
- * of the spot nodes than s->shrunk does? */
-static bool is_safe(const struct ha_size_search *s, const struct ha_size_trial *t)
+ * of the spot nodes than test->shrunk does? */
+static bool is_safe(const struct ha_size_test *test, const struct ha_size_trial *t)
 {
+    const struct ha_size_search *s = test->search;
     bool is = s->request->is_alternative ||
-              t->eviction.n_pending <= s->shrunk->eviction.n_pending;
+              t->eviction.n_pending <= test->shrunk->eviction.n_pending;
 
     for (uint32_t i = 0; i < s->scale.pools->n; i++) {
-        is &= t->pool[i].n_nodes >= s->scale.pools->pool[i].n_least;
+        is &= !ha_test_has_pool(test, i) ||
+              t->pool[i].n_nodes >= s->scale.pools->pool[i].n_least;
     }
     return is;
 }
 
-bool ha_trial_passes(const struct ha_size_search *s, const struct ha_size_trial *t)
+bool ha_trial_passes(const struct ha_size_test *test, const struct ha_size_trial *t)
 {
-    return (s->ignores_stranded ? t->has_pool_room : t->has_room)[s->reserve] &&
-           t->stays_up[s->kept_up < s->reserve ? s->kept_up : s->reserve] &&
-           (s->shrunk == NULL || is_safe(s, t));
+    return (test->ignores_stranded ? t->has_pool_room : t->has_room)[test->reserve] &&
+           t->stays_up[test->kept_up < test->reserve ? test->kept_up : test->reserve] &&
+           (test->shrunk == NULL || is_safe(test, t));
 }
 
-struct ha_size_trial *ha_trial_better(struct ha_size_search *s, struct ha_size_trial *t,
+struct ha_size_trial *ha_trial_better(const struct ha_size_test *test,
+                                      struct ha_size_trial *t,
                                       const struct ha_host_size *size)
 {
-    struct ha_size_trial *other = ha_trial_of(s, size);
+    struct ha_size_trial *other = ha_trial_of(test, size);
 
-    return ha_trial_passes(s, other) ? other : t;
+    return ha_trial_passes(test, other) ? other : t;
 }
 
-struct ha_nodes_needed ha_trial_describe(struct ha_size_search *s,
-                                         struct ha_size_trial *t)
+struct ha_nodes_needed ha_trial_describe(const struct ha_size_test *test,
+                                         struct ha_size_trial *t, bool has_drills)
 {
-    const bool is_enough = s->kept_up >= s->reserve;
+    const struct ha_size_search *s = test->search;
+    const bool is_enough = test->kept_up >= test->reserve;
     struct ha_nodes_needed out = {
         .n = t->n_nodes,
         .is_enough = is_enough,
         .is_tolerant =
-            is_enough && (s->skips_drills || ha_trial_is_tolerant(s, t, s->reserve)),
+            is_enough && (!has_drills || ha_trial_is_tolerant(t, test->reserve)),
         .lacks_zones = t->lacks_zones,
         .is_arm = t->is_arm,
         .eviction = t->eviction,
@@ -215,7 +279,7 @@ struct ha_nodes_needed ha_trial_describe(struct ha_size_search *s,
 
     /* The bottleneck is that of the first pool, and above all of one that grows. */
     for (uint32_t i = 0, best = 0; i < s->scale.pools->n; i++) {
-        const char *short_of = s->out->limit[s->reserve][i].short_of;
+        const char *short_of = s->out->limit[test->reserve][i].short_of;
 
         out.count[i] = ha_size_count(&t->size, i);
         const uint32_t rank = 1 + (out.count[i] > ha_size_count(&s->scale.today, i));

@@ -7,10 +7,10 @@
  * the states of the others. The designs take turns in the ratio of their numbers, as if
  * the fleet had grown evenly.
  *
- * The pods that a what-if displaces are spread, as kube-scheduler does. Then small pods
- * may dot every new node, and leave none for a large pod, before or after a failure.
- * Nobody should buy nodes for that, so the fleet is placed again with these pods
- * packed, and that placement is kept if it has room for more.
+ * A fresh placement of a dump's Pods (pod_arrivals.c) is one of many that the scheduler
+ * could make, and may have room by luck. A count that rested on it would fail in the
+ * cluster that is built from it. So several are tried, and the first that lacks room is
+ * kept.
  *
  * Leaves out: preemption and the autoscaler before a loss; affinity to pods of
  * other namespaces.
@@ -24,6 +24,9 @@
 #include "models/scheduler/moved_pods.h"
 #include "sim/memory.h"
 #include "models/design/app_reading.h"
+
+/* With three, the real scheduler confirms the counts (tests/oracle/least_nodes.py). */
+#define FRESH_ATTEMPTS 3
 
 static int check_hosts(uint32_t n_designs, const struct ha_design *const *design,
                        struct sim_err *err)
@@ -311,14 +314,13 @@ static void list_kind(struct ha_fleet *f, uint32_t kind, uint32_t *next)
             const uint32_t node = (uint32_t)f->member[m].seat[s].node;
 
             f->pod[next[node]++] = (struct ha_fleet_pod){
-                load,
-                (int32_t)m,
-                is_plain ? HA_SCHED_NONE : (int32_t)s,
-                is_plain ? t->objects.ordinary_priority : t->objects.pod[s].priority,
-                node,
-                0,
-                0,
-                NULL};
+                .load = load,
+                .member = (int32_t)m,
+                .pod = is_plain ? HA_SCHED_NONE : (int32_t)s,
+                .priority = is_plain ? t->objects.ordinary_priority
+                                     : t->objects.pod[s].priority,
+                .node = node,
+                .seed = (uint64_t)m << 32 | s};
         }
     }
 }
@@ -362,16 +364,7 @@ static void *find_growing_state(struct ha_fleet *f, const struct ha_fleet_kind *
 
 /* ---- the fleet ---- */
 
-/* What is placed. The arrays are by design. */
-struct order {
-    uint32_t n_designs;
-    const struct ha_design *const *design, *const *running;
-    const uint32_t *n_wanted;
-    double load_frac;
-    uint64_t seed;
-};
-
-static int place_once(struct ha_fleet *f, struct order o, bool is_packed,
+static int place_once(struct ha_fleet *f, struct ha_fleet_order o, uint32_t attempt,
                       struct sim_err *err)
 {
     const struct ha_design *const *design = o.design;
@@ -385,7 +378,7 @@ static int place_once(struct ha_fleet *f, struct order o, bool is_packed,
     sim_arena_init(&f->arena);
     f->n_nodes = design[0]->host.n_nodes;
     f->load_frac = o.load_frac;
-    f->is_packed = is_packed;
+    f->is_ignored = o.is_ignored;
     f->scale_up_s =
         has_autoscaler(&design[0]->host) ? ha_kube_scale_up_s(&design[0]->catalog) : -1;
     for (uint32_t i = 0; i < o.n_designs && code == 0; i++) {
@@ -399,9 +392,10 @@ static int place_once(struct ha_fleet *f, struct order o, bool is_packed,
     }
     f->member = sim_arena_calloc(&f->arena, n + 1, sizeof(*f->member));
     find_origins(f, &design[0]->host);
-    ha_fleet_place_usage(f, design[0], n);
+    ha_fleet_list_usage(f, design[0], n);
+    ha_fleet_place_usage(f, &o, attempt);
     fill(f, o.seed);
-    ha_fleet_place_more(f, &design[0]->host);
+    ha_fleet_place_pending(f, &design[0]->host);
     f->contradiction = ha_fleet_find_contradiction(f, &design[0]->host, n);
     list_pods(f);
     for (uint32_t k = 0; k < f->n_kinds; k++) {
@@ -410,27 +404,16 @@ static int place_once(struct ha_fleet *f, struct order o, bool is_packed,
     return 0;
 }
 
-/* The number of reserves that lack room. */
-static int count_lacks(struct ha_fleet *f)
+int ha_fleet_place_order(struct ha_fleet *f, struct ha_fleet_order o,
+                         struct sim_err *err)
 {
-    const struct ha_reserves r = ha_fleet_find_reserves(f, HA_RESERVE_ZONE, false);
-    const bool *has = r.has_pool_room;
+    uint32_t attempt = 1;
+    int code = place_once(f, o, attempt, err);
 
-    return !has[HA_RESERVE_FIT] + !has[HA_RESERVE_NODE] + !has[HA_RESERVE_ZONE];
-}
-
-static int place(struct ha_fleet *f, struct order o, struct sim_err *err)
-{
-    int code = place_once(f, o, false, err);
-    const int n_lacks = code == 0 && f->may_pack ? count_lacks(f) : 0;
-
-    if (n_lacks > 0) {
+    while (code == 0 && f->is_fresh && attempt < FRESH_ATTEMPTS &&
+           ha_fleet_has_room(f, o.reserve)) {
         ha_fleet_release(f);
-        code = place_once(f, o, true, err);
-    }
-    if (n_lacks > 0 && code == 0 && count_lacks(f) >= n_lacks) {
-        ha_fleet_release(f); /* a fleet cannot be moved, so the first was not kept */
-        code = place_once(f, o, false, err);
+        code = place_once(f, o, ++attempt, err);
     }
     return code;
 }
@@ -439,22 +422,16 @@ int ha_fleet_place(struct ha_fleet *f, uint32_t n_designs,
                    const struct ha_design *const *design, const uint32_t *n_wanted,
                    uint64_t seed, struct sim_err *err)
 {
-    return place(f, (struct order){n_designs, design, design, n_wanted, 1, seed}, err);
-}
+    const struct ha_fleet_order order = {
+        n_designs, design, design, n_wanted, 1, seed, .reserve = HA_RESERVE_ZONE};
 
-int ha_fleet_place_changed(struct ha_fleet *f, uint32_t n_designs,
-                           const struct ha_design *const *design,
-                           const struct ha_design *const *running,
-                           const uint32_t *n_wanted, uint64_t seed, struct sim_err *err)
-{
-    return place(f, (struct order){n_designs, design, running, n_wanted, 1, seed}, err);
+    return ha_fleet_place_order(f, order, err);
 }
 
 int ha_fleet_place_plain(struct ha_fleet *f, const struct ha_design *design,
-                         double load_frac, struct sim_err *err)
+                         struct sim_err *err)
 {
-    return place(f, (struct order){1, &design, &design, &(uint32_t){0}, load_frac, 1},
-                 err);
+    return ha_fleet_place(f, 1, &design, &(uint32_t){0}, 1, err);
 }
 
 void ha_fleet_release(struct ha_fleet *f)

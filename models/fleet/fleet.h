@@ -14,6 +14,9 @@
 /* For a set of node groups or taint classes. Beyond 64 of them, some share a bit. */
 #define HA_BIT_OF(number) (UINT64_C(1) << (number) % 64)
 
+/* What a host is large enough for. Each includes those before it. */
+enum ha_reserve { HA_RESERVE_FIT, HA_RESERVE_NODE, HA_RESERVE_ZONE, HA_N_RESERVES };
+
 /* The virtual clusters of one design. */
 struct ha_fleet_kind {
     struct ha_tenant tenant;
@@ -47,6 +50,24 @@ struct ha_fleet_pod {
      * and the Pod of a dump, or NULL. */
     uint32_t number, next_peer;
     const struct ha_other_pod *source;
+    /* Of the usage: the source of all its random choices, so that no other pod changes
+     * them; and whether growth has added it. */
+    uint64_t seed;
+    bool is_new;
+};
+
+/* What is placed, and how. The arrays of designs and counts are by design. */
+struct ha_fleet_order {
+    uint32_t n_designs;
+    const struct ha_design *const *design;
+    const struct ha_design *const *running; /* what those that run today are like */
+    const uint32_t *n_wanted;
+    double load_frac; /* the usage as a multiple of today's; at least 1 */
+    uint64_t seed;
+    bool is_fresh; /* A dump's Pods are placed afresh, even if they could stay. */
+    /* By node: true if its usage is left out. NULL leaves out nothing. */
+    const bool *is_ignored;
+    enum ha_reserve reserve; /* by which fresh placements are compared */
 };
 
 /* It must not be moved. */
@@ -70,7 +91,8 @@ struct ha_fleet {
     struct ha_fleet_pod first_pending;  /* if n_pending > 0 */
     struct ha_node_usage pending_usage; /* what these pods request */
     uint32_t n_listed;
-    struct ha_fleet_pod *listed; /* today's, before they are placed */
+    struct ha_fleet_pod *listed; /* those that have not kept a node */
+    const bool *is_ignored;      /* as in the order, while the pods are listed */
     /* Of a dump: Pending pods that are placed too; pods that have left the node or zone
      * they were tied to; and virtual clusters whose pods are taken out. */
     uint32_t n_new, n_migrated, n_recognised;
@@ -85,12 +107,7 @@ struct ha_fleet {
     /* By node: what its pods request that take no other node after it has failed, alone
      * (0) or with its zone (1). It is known once that loss has been played. */
     int64_t (*staying)[2][HA_SCHED_N_RESOURCES];
-    /* For ha_fleet_pack: by node, its turn to be taken into use; and the last turn that
-     * has come. */
-    uint32_t *turn, last_turn;
-    /* Displaced pods go on the fewest nodes; or they are spread, and one of them has
-     * taken an empty node. */
-    bool is_packed, may_pack;
+    bool is_fresh; /* The Pods of some pool were placed afresh. */
     /* The pods of node n are pod[first_pod[n]] to pod[first_pod[n + 1] - 1]. */
     struct ha_fleet_pod *pod;
     uint32_t *first_pod;
@@ -110,17 +127,14 @@ int ha_fleet_place(struct ha_fleet *fleet, uint32_t n_designs,
                    const struct ha_design *const *design, const uint32_t *n_wanted,
                    uint64_t seed, struct sim_err *err);
 
-/* As ha_fleet_place, if the virtual clusters that run today are like `running`. */
-int ha_fleet_place_changed(struct ha_fleet *fleet, uint32_t n_designs,
-                           const struct ha_design *const *design,
-                           const struct ha_design *const *running,
-                           const uint32_t *n_wanted, uint64_t seed,
-                           struct sim_err *err);
+/* As ha_fleet_place, with all choices. If no virtual cluster is wanted, only the host
+ * of the design matters. */
+int ha_fleet_place_order(struct ha_fleet *fleet, struct ha_fleet_order order,
+                         struct sim_err *err);
 
-/* As ha_fleet_place without any virtual cluster: a plain cluster with `load_frac` times
- * its usage, at least 1. Only the host of the design matters. */
+/* As ha_fleet_place without any virtual cluster. */
 int ha_fleet_place_plain(struct ha_fleet *fleet, const struct ha_design *design,
-                         double load_frac, struct sim_err *err);
+                         struct sim_err *err);
 void ha_fleet_release(struct ha_fleet *fleet);
 
 /* Did the usage and all virtual clusters find a place? */
@@ -157,27 +171,15 @@ struct ha_fleet_view {
     const uint32_t *moved_to; /* by `other`: 0, HA_FLEET_EVICTED or 1 + node; or NULL */
 };
 
-/* The best node for a pod, from `first` on. Else returns HA_SCHED_NONE, and fills *why
- * unless that is NULL. */
+/* The best node for a pod, whose seed decides among equally good ones. Else returns
+ * HA_SCHED_NONE, and fills *why unless that is NULL. */
 int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
-                           const struct ha_fleet_pod *pod, uint32_t first,
-                           struct ha_refusal *why);
+                           const struct ha_fleet_pod *pod, struct ha_refusal *why);
 
-/* Gives each node its turn for ha_fleet_pack, by the pods that have a node so far. */
-void ha_fleet_begin_packing(struct ha_fleet *fleet);
-
-/* As ha_fleet_find_node for a dump's pod. Of equally good empty nodes it takes the one
- * whose turn is next, so that the order of the node list favours no zone. */
-int32_t ha_fleet_spread(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
-                        uint32_t first, struct ha_refusal *why);
-
-/* Ends the turns of the nodes that displaced pods have taken, and sets `may_pack`. */
-void ha_fleet_end_displacing(struct ha_fleet *fleet);
-
-/* As ha_fleet_find_node for a dump's pod, but takes an empty node only if no other one
- * in the pod's pool has room. */
-int32_t ha_fleet_pack(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
-                      uint32_t first, struct ha_refusal *why);
+/* Is a pod without a node too large for each gap on the nodes that it may use, although
+ * these are not full? `asked` has the millicores and bytes of all Pending pods. */
+bool ha_fleet_finds_no_gap(const struct ha_fleet_view *v,
+                           const struct ha_fleet_pod *pod, const int64_t *asked);
 
 /* Lists the nodes that the rules of a dump's pod allow, full or not. Returns their
  * number. */
@@ -204,14 +206,23 @@ bool ha_fleet_is_stranded(const struct ha_fleet_view *v, const struct ha_fleet_p
 bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
                                   const struct ha_fleet_pod *pod);
 
-/* ---- for fleet.c (fleet_usage.c) ---- */
+/* ---- for fleet.c (fleet_usage.c, pod_arrivals.c) ---- */
 
-/* Places the usage, without those of the n_wanted virtual clusters that run today. */
-void ha_fleet_place_usage(struct ha_fleet *fleet, const struct ha_design *design,
-                          uint64_t n_wanted);
+/* Fills `listed` with the usage, without those of the n_wanted virtual clusters that
+ * run today; and `taken` with what these request of each node. */
+void ha_fleet_list_usage(struct ha_fleet *fleet, const struct ha_design *design,
+                         uint64_t n_wanted);
 
-/* Places the Pending pods of a dump, and the growth beyond today's usage. */
-void ha_fleet_place_more(struct ha_fleet *fleet, const struct ha_host *host);
+/* Appends a pod to `listed`, which may move in memory. */
+void ha_fleet_list_pod(struct ha_fleet *fleet, struct ha_fleet_pod pod);
+
+/* Places the listed pods and their growth. Each attempt gives another fresh
+ * placement. */
+void ha_fleet_place_usage(struct ha_fleet *fleet, const struct ha_fleet_order *order,
+                          uint32_t attempt);
+
+/* Places the Pending pods of a dump. */
+void ha_fleet_place_pending(struct ha_fleet *fleet, const struct ha_host *host);
 
 /* Returns `contradiction`, once the virtual clusters are placed. */
 const char *ha_fleet_find_contradiction(struct ha_fleet *fleet,

@@ -277,7 +277,8 @@ static void count_priority(struct ha_fleet_loss *out, int32_t priority)
 static bool is_resource(const char *short_of)
 {
     return short_of != NULL &&
-           ha_is_among(short_of, "cpu|memory|pods per node|volumes per node");
+           ha_is_among(short_of,
+                       "cpu|memory|pods per node|volumes per node|ephemeral storage");
 }
 
 /* The pods that could not move on any host are named as `stuck` instead. */
@@ -333,6 +334,10 @@ static void count_pods(struct loss *l)
             count_pending(l, i, asked);
         }
     }
+    const struct ha_fleet_view v = ha_replay_view(r);
+
+    l->out.finds_no_gap =
+        l->out.n_no_room > 0 && ha_fleet_finds_no_gap(&v, &l->out.pending, asked);
     for (int k = 0; k < HA_SCHED_N_RESOURCES; k++) {
         const struct ha_sched_share share =
             ha_sched_find_share(sched, r->state[0], (enum ha_sched_resource)k);

@@ -37,6 +37,7 @@ struct ha_fleet_loss {
      * all. The texts are NULL if there is none. */
     struct ha_fleet_pod pending;
     const char *short_of, *message;
+    bool finds_no_gap;         /* see ha_fleet_finds_no_gap */
     struct ha_fleet_pod stuck; /* the first of n_others_stay */
     /* A pod whose volume or rules allow no other node; else its load is NULL. */
     struct ha_fleet_pod refused;
@@ -62,9 +63,6 @@ enum ha_sched_resource ha_fleet_scarcest(const struct ha_fleet_loss *loss);
 
 /* ---- reserves (reserves.c) ---- */
 
-/* What a host is large enough for. Each includes those before it. */
-enum ha_reserve { HA_RESERVE_FIT, HA_RESERVE_NODE, HA_RESERVE_ZONE, HA_N_RESERVES };
-
 /* Why a host fails. */
 enum ha_lack {
     HA_LACKS_NOTHING,
@@ -82,6 +80,9 @@ struct ha_standing {
     enum ha_lack lack;
     enum ha_reserve lacking; /* the first reserve with that lack */
     const char *short_of;    /* without room */
+    /* Names a pod that finds no gap on nodes that are not full; or NULL. Only the
+     * search for nodes sets it. */
+    const char *large_pod;
     bool has_room[HA_N_RESERVES], holds[HA_N_RESERVES];
     /* A loss stops virtual clusters until their pods run again, here or in a drill; or
      * in a plain cluster, it leaves pods that cannot move. */
@@ -108,6 +109,8 @@ struct ha_reserves {
     struct ha_fleet_loss *zone;          /* of each zone of the host */
     const struct ha_fleet_loss *worst;   /* of these; NULL if only one zone has nodes */
     const char *short_of[HA_N_RESERVES]; /* what the host lacks, without room */
+    /* The pod that lacks it, if that finds no gap; else its load is NULL. */
+    struct ha_fleet_pod large[HA_N_RESERVES];
     uint32_t n_zones;
     bool fits;
     bool has_room[HA_N_RESERVES];      /* every pod finds a node */
@@ -119,6 +122,10 @@ struct ha_reserves {
  * `is_thorough`, it stops when a pool has no room. Lives in the fleet. */
 struct ha_reserves ha_fleet_find_reserves(struct ha_fleet *fleet, enum ha_reserve last,
                                           bool is_thorough);
+
+/* Do all pods but the stranded ones find a node in the largest failure that the host
+ * can have, up to that of `reserve`? */
+bool ha_fleet_has_room(struct ha_fleet *fleet, enum ha_reserve reserve);
 
 /* Has the host this reserve: room for all pods, and no virtual cluster stays down? */
 bool ha_reserves_hold(const struct ha_reserves *r, enum ha_reserve which);

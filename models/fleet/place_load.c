@@ -163,7 +163,7 @@ int ha_place_load_cluster(struct ha_place *p, struct sim_err *err)
         return code;
     }
     if (is_dump(&p->design) && (p->design.host.others != NULL || p->needs_no_pods)) {
-        code = ha_fleet_place_plain(fleet, &p->design, 1, err);
+        code = ha_fleet_place_plain(fleet, &p->design, err);
         p->headroom.fleet = code == 0 ? fleet : NULL;
     }
     if (p->headroom.fleet == NULL) {

@@ -9,10 +9,8 @@
  * pool: on nodes with the taints of its own node. A Pod of a dump tries that pool
  * first, and then every node that its rules allow (listed_pods.h).
  *
- * kube-scheduler prefers the emptiest node, and so do the pods that a what-if
- * displaces. But a planner buys a node only when the others are full, so growth is
- * packed: empty nodes come into use one in each zone at a time. Displaced pods are
- * packed too if spreading them leaves a pod without room (fleet.c).
+ * kube-scheduler prefers the emptiest node, and takes any of several equally good
+ * ones. So do these pods. Nothing is packed, because no real cluster packs.
  *
  * A pod that finds no node after a failure lacks room if a node that it may use is
  * full, as a design's pod does. If its volume or its rules allow no other node, it
@@ -28,6 +26,8 @@
 #include "models/fleet/fleet.h"
 #include "models/scheduler/moved_pods.h"
 #include "sim/check.h"
+
+#define FULL_FRAC 0.9 /* Nodes with more requests than this are called full. */
 
 /* A Pod of a dump that asks for a node, with the number of its peers in each zone. Its
  * peers are the pods that its anti-affinity or spread counts.
@@ -154,21 +154,21 @@ static const char *name_rule(const struct ha_fleet_view *v,
 }
 
 int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
-                           const struct ha_fleet_pod *pod, uint32_t first,
-                           struct ha_refusal *why)
+                           const struct ha_fleet_pod *pod, struct ha_refusal *why)
 {
     struct asking a;
     struct ha_sched_scope scope = {own_class(v->fleet, pod),
                                    pod->source != NULL ? allows : NULL, &a};
+    const uint64_t draw = ha_tenant_next(&(uint64_t){~pod->seed});
 
     if (pod->source != NULL) {
         begin(&a, v, pod);
     }
-    int32_t node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, first);
+    int32_t node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, draw);
 
     if (node == HA_SCHED_NONE && pod->source != NULL) {
         scope.taint_class = HA_SCHED_ANY_CLASS;
-        node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, first);
+        node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, draw);
     }
     if (node == HA_SCHED_NONE && why != NULL) {
         *why =
@@ -181,95 +181,6 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
         count_peers(&a, -1);
     }
     return node;
-}
-
-/* ---- on the fewest nodes ---- */
-
-void ha_fleet_begin_packing(struct ha_fleet *f)
-{
-    const struct ha_tenant *t = &f->kind[0].tenant;
-    bool *is_used = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(bool));
-    uint32_t *n_before = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*n_before));
-    struct ha_intern rows; /* the nodes of one pool in one zone */
-
-    ha_intern_init(&rows, &f->arena);
-    f->turn = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*f->turn));
-    f->last_turn = 0;
-    for (uint32_t i = 0; i < f->n_others; i++) {
-        is_used[f->other[i].node] = true;
-    }
-    for (uint32_t i = 0; i < 2 * f->n_nodes; i++) { /* the used nodes, then the empty */
-        const uint32_t n = i < f->n_nodes ? i : i - f->n_nodes;
-        const uint32_t key[] = {t->design->host.node[n].zone,
-                                ha_sched_taint_class(t->sched, n)};
-
-        if (is_used[n] == (i < f->n_nodes)) {
-            const uint32_t place = ++n_before[ha_intern(&rows, key, sizeof(key))];
-
-            f->turn[n] = is_used[n] ? 0 : place;
-        }
-    }
-}
-
-int32_t ha_fleet_spread(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
-                        uint32_t first, struct ha_refusal *why)
-{
-    struct ha_fleet *f = v->fleet;
-    const uint32_t pool = own_class(f, pod);
-    uint32_t turn = UINT32_MAX;
-
-    for (uint32_t n = 0; n < f->n_nodes; n++) {
-        if (f->turn[n] > 0 && f->turn[n] < turn &&
-            ha_sched_taint_class(v->sched, n) == pool) {
-            turn = f->turn[n];
-            first = n;
-        }
-    }
-    const int32_t node = ha_fleet_find_node(v, pod, first, why);
-
-    if (node != HA_SCHED_NONE && !f->is_packed) {
-        f->may_pack |= f->turn[node] > 0;
-        f->turn[node] = 0;
-    }
-    return node;
-}
-
-void ha_fleet_end_displacing(struct ha_fleet *f)
-{
-    for (uint32_t i = 0; i < f->n_others && !f->is_packed; i++) {
-        f->may_pack |= f->other[i].source != NULL && f->turn[f->other[i].node] > 0;
-        f->turn[f->other[i].node] = 0;
-    }
-}
-
-static bool allows_in_turn(const void *context, uint32_t n)
-{
-    const struct asking *a = context;
-
-    return a->v->fleet->turn[n] <= a->v->fleet->last_turn && allows(context, n);
-}
-
-int32_t ha_fleet_pack(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
-                      uint32_t first, struct ha_refusal *why)
-{
-    struct ha_fleet *f = v->fleet;
-    struct asking a;
-    const struct ha_sched_scope all = {own_class(f, pod), allows, &a};
-    const struct ha_sched_scope used = {all.taint_class, allows_in_turn, &a};
-
-    begin(&a, v, pod);
-    int32_t node = ha_sched_place_load(v->sched, v->state, pod->load, &used, first);
-
-    if (node == HA_SCHED_NONE &&
-        ha_sched_place_load(v->sched, v->state, pod->load, &all, first) >= 0) {
-        while (node == HA_SCHED_NONE) {
-            SIM_CHECK(f->last_turn < f->n_nodes);
-            f->last_turn++;
-            node = ha_sched_place_load(v->sched, v->state, pod->load, &used, first);
-        }
-    }
-    count_peers(&a, -1);
-    return node != HA_SCHED_NONE ? node : ha_fleet_find_node(v, pod, first, why);
 }
 
 /* ---- a pod without a node ---- */
@@ -298,6 +209,31 @@ bool ha_fleet_may_use(struct ha_fleet *f, const struct ha_fleet_pod *pod, uint32
                    .may_anywhere;
     }
     return (*may)[node];
+}
+
+bool ha_fleet_finds_no_gap(const struct ha_fleet_view *v,
+                           const struct ha_fleet_pod *pod, const int64_t *asked)
+{
+    double spare[] = {-(double)asked[0], -(double)asked[1]};
+
+    for (uint32_t n = 0; n < ha_sched_n_nodes(v->sched); n++) {
+        if (!ha_sched_is_open(v->sched, v->state, n, HA_SCHED_ANY_CLASS) ||
+            !ha_fleet_may_use(v->fleet, pod, n)) {
+            continue;
+        }
+        /* With room here, a rule keeps it out; or else it lacks a slot or a device. */
+        if (ha_sched_load_lacks(v->sched, v->state, n, pod->load) >
+            HA_SCHED_OF_MEMORY) {
+            return false;
+        }
+        for (enum ha_sched_resource r = 0; r <= HA_SCHED_OF_MEMORY; r++) {
+            const struct ha_sched_share share =
+                ha_sched_share_of(v->sched, v->state, r, n, 1);
+
+            spare[r] += FULL_FRAC * (double)share.all - (double)share.used;
+        }
+    }
+    return spare[0] > 0 && spare[1] > 0;
 }
 
 /* What the volume of a pod, or its kind of workload, ties it to. */
@@ -359,15 +295,12 @@ bool ha_fleet_lacks_room(const struct ha_fleet_view *v, const struct ha_fleet_po
     return is_allowed || ha_fleet_is_stranded(v, pod, is_zone);
 }
 
-/* Is it a part of the usage that no worker accepts? */
+/* Does no worker accept this part of the usage? */
 static bool is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
 {
     const struct ha_tenant *t = f->kind[0].growing;
     const struct ha_host_node *node = t->design->host.node;
 
-    if (pod->member != HA_SCHED_NONE || node[pod->node].is_worker) {
-        return false;
-    }
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         if (node[n].is_worker && ha_sched_is_in_class(t->sched, n, own_class(f, pod))) {
             return false;
@@ -385,7 +318,9 @@ bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
         return pod->source->needs_control_plane;
     }
     if (pod->pod == HA_SCHED_NONE) {
-        return is_aside(f, pod) && ha_node_is_control_plane(node->object);
+        /* The cheapest tests come first, because this runs for every pod. */
+        return pod->member == HA_SCHED_NONE && !node->is_worker &&
+               ha_node_is_control_plane(node->object) && is_aside(f, pod);
     }
     if (!ha_node_is_control_plane(node->object)) {
         return false;

@@ -93,10 +93,11 @@ void ha_replay_evict(struct ha_replay *r, struct ha_fleet_pod pod, double evicte
         r->capacity = 2 * r->capacity + 64;
         r->queue = sim_realloc(r->queue, r->capacity, sizeof(*r->queue));
     }
+    const uint32_t order =
+        ha_tenant_draw(pod.pod == HA_SCHED_NONE ? &pod.seed : &r->seed, UINT32_MAX);
+
     r->queue[r->n++] =
-        (struct ha_replay_pod){.pod = pod,
-                               .evicted_s = evicted_s,
-                               .order = ha_tenant_draw(&r->seed, UINT32_MAX)};
+        (struct ha_replay_pod){.pod = pod, .evicted_s = evicted_s, .order = order};
     add_load(r, pod.node, pod.load, -1);
     if (pod.source != NULL) {
         r->moved_to[pod.number] = HA_FLEET_EVICTED;
@@ -363,8 +364,7 @@ static int32_t find_for_plain(struct ha_replay *r, uint32_t i, bool may_preempt)
         (!preempts || evicts_below(&pod) <= evicts_below(&r->too_large))) {
         return HA_SCHED_NONE;
     }
-    int32_t found =
-        ha_fleet_find_node(&v, &pod, ha_tenant_draw(&r->seed, r->n_nodes), NULL);
+    int32_t found = ha_fleet_find_node(&v, &pod, NULL);
 
     if (found == HA_SCHED_NONE && preempts) {
         uint32_t *node = sim_alloc(r->n_nodes, sizeof(*node));
@@ -436,7 +436,7 @@ bool ha_replay_lacks_room(struct ha_replay *r, uint32_t i, struct ha_refusal *wh
         if (lacks_room &&
             why != NULL) { /* it may have become free since the pod's turn */
             *why = (struct ha_refusal){HA_SHORT_OF_MATCHES, "", NULL};
-            (void)ha_fleet_find_node(&view, pod, 0, why);
+            (void)ha_fleet_find_node(&view, pod, why);
         }
         return lacks_room;
     }

@@ -46,6 +46,7 @@ static void judge(struct ha_reserves *r, enum ha_reserve which,
     if ((loss->n_no_room > 0 || leaves_none) && r->has_room[which]) {
         r->has_room[which] = false;
         r->short_of[which] = leaves_none ? "nodes" : loss->short_of;
+        r->large[which] = loss->finds_no_gap ? loss->pending : r->large[which];
     }
     r->has_pool_room[which] &= loss->n_no_room == loss->n_stranded && !leaves_none;
     r->stays_up[which] = r->stays_up[which] && loss->n_down == 0;
@@ -201,6 +202,7 @@ static void inherit(struct ha_reserves *r, enum ha_reserve which)
     r->has_pool_room[which] = r->has_pool_room[which - 1];
     r->stays_up[which] = r->stays_up[which - 1];
     r->short_of[which] = r->short_of[which - 1];
+    r->large[which] = r->large[which - 1];
 }
 
 /* A managed cluster lists no control plane nodes. */
@@ -286,6 +288,12 @@ struct ha_reserves ha_fleet_find_reserves(struct ha_fleet *f, enum ha_reserve la
     for (uint32_t k = 0; k < f->n_kinds && r.short_of[HA_RESERVE_FIT] == NULL; k++) {
         r.short_of[HA_RESERVE_FIT] = f->kind[k].short_of;
     }
+    const struct ha_fleet_view v = {f, f->kind->tenant.sched, f->kind->state, NULL};
+
+    if (f->n_pending > 0 &&
+        ha_fleet_finds_no_gap(&v, &f->first_pending, f->pending_usage.amount)) {
+        r.large[HA_RESERVE_FIT] = f->first_pending;
+    }
     if (last >= HA_RESERVE_NODE) {
         inherit(&r, HA_RESERVE_NODE);
         lose_nodes(f, &r, is_thorough);
@@ -300,6 +308,19 @@ struct ha_reserves ha_fleet_find_reserves(struct ha_fleet *f, enum ha_reserve la
     }
     conclude(&r);
     return r;
+}
+
+bool ha_fleet_has_room(struct ha_fleet *f, enum ha_reserve reserve)
+{
+    struct ha_reserves r = {.standing = describe(f)};
+
+    reserve = reserve == HA_RESERVE_ZONE && r.standing.n_zones < 2 ? HA_RESERVE_NODE
+                                                                   : reserve;
+    r.has_pool_room[reserve] = ha_fleet_fits(f);
+    if (reserve != HA_RESERVE_FIT) {
+        (reserve == HA_RESERVE_ZONE ? lose_zones : lose_nodes)(f, &r, false);
+    }
+    return r.has_pool_room[reserve];
 }
 
 bool ha_reserves_hold(const struct ha_reserves *r, enum ha_reserve which)

@@ -26,8 +26,8 @@
 
 /* ---- why not? ---- */
 
-const char *const ha_short_of_resource[] = {"cpu", "memory", "pods per node",
-                                            "volumes per node", "GPUs"};
+const char *const ha_short_of_resource[] = {
+    "cpu", "memory", "pods per node", "volumes per node", "ephemeral storage", "GPUs"};
 
 const char *ha_short_of_key(const char *short_of)
 {
@@ -136,9 +136,6 @@ struct ha_refusal ha_plain_refusal(const struct ha_sched *sched,
     const char *resource = most == HA_SCHED_OF_DEVICES ? device_words(load->device)
                                                        : ha_short_of_resource[most];
 
-    if (most == HA_SCHED_OF_VOLUMES && load->volumes == 0) {
-        resource = "ephemeral storage"; /* see ha_sched_load_lacks */
-    }
     return (struct ha_refusal){
         count[most] > 0 ? resource : HA_SHORT_OF_MATCHES, "",
         sim_arena_printf(arena, "No node has room for a pod of %s cpu and %s memory.",

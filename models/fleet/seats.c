@@ -123,9 +123,8 @@ static bool add_workload(struct ha_filling *f, void *state, struct ha_seat *seat
 
     for (uint32_t s = t->objects.n_pods; s < ha_tenant_n_seats(t); s++) {
         const struct ha_sched_load load = ha_tenant_seat_load(t, s);
-        const int32_t node =
-            ha_sched_place_load(t->sched, state, &load, &scope,
-                                ha_tenant_draw(&f->seed, t->objects.n_nodes));
+        const int32_t node = ha_sched_place_load(t->sched, state, &load, &scope,
+                                                 ha_tenant_next(&f->seed));
 
         if (node == HA_SCHED_NONE) {
             f->refusal = ha_plain_refusal(t->sched, f->arena, state, &load, &scope);

@@ -309,7 +309,7 @@ const uint32_t *ha_tenant_queue(struct sim_arena *arena,
 /* ---- placing ---- */
 
 /* The splitmix64 generator (Steele, Lea and Flood, 2014). */
-static uint64_t next_number(uint64_t *seed)
+uint64_t ha_tenant_next(uint64_t *seed)
 {
     uint64_t z = *seed += UINT64_C(0x9e3779b97f4a7c15);
 
@@ -320,7 +320,7 @@ static uint64_t next_number(uint64_t *seed)
 
 uint32_t ha_tenant_draw(uint64_t *seed, uint32_t n)
 {
-    return (uint32_t)(next_number(seed) % n);
+    return (uint32_t)(ha_tenant_next(seed) % n);
 }
 
 int32_t ha_tenant_choose(struct ha_sched_best best, uint64_t *seed)

@@ -38,6 +38,9 @@ uint32_t ha_tenant_n_seats(const struct ha_tenant *tenant);
 /* What the pod on this seat requests. */
 struct ha_sched_load ha_tenant_seat_load(const struct ha_tenant *tenant, uint32_t seat);
 
+/* A random number. It depends on *seed, which changes. */
+uint64_t ha_tenant_next(uint64_t *seed);
+
 /* A number from 0 to n - 1. It depends on *seed, which changes. */
 uint32_t ha_tenant_draw(uint64_t *seed, uint32_t n);
 

@@ -124,6 +124,22 @@ static int note_fargate(struct ha_design *design, struct sim_err *err)
     return 0;
 }
 
+struct ha_note ha_price_note(struct sim_arena *arena, const char *name)
+{
+    struct ha_instance_type type;
+    const bool has_gpus = ha_instance_type_find(name, &type) && type.gpus > 0;
+
+    return (struct ha_note){
+        .tag = has_gpus
+                   ? ha_assumed(HA_DECISIVE, "a price without the GPUs of %s", name)
+                   : ha_assumed(HA_MAJOR, "a price by vCPUs alone for %s", name),
+        .text = sim_arena_printf(
+            arena,
+            "the price of %.60s is an estimate from its vCPUs, without any GPUs; "
+            "a what-if takes the real one as in 16x64Gi=0.77/h",
+            name)};
+}
+
 /* Notes an estimated price and the nodes after a what-if. Warns if they are too few. */
 static void note_what_if(struct ha_design *design)
 {
@@ -137,16 +153,8 @@ static void note_what_if(struct ha_design *design)
         estimated = asked;
     }
     if (estimated != NULL) {
-        const bool has_gpus = ha_instance_type_find(estimated, &type) && type.gpus > 0;
-
-        ha_design_note_as(
-            design,
-            has_gpus
-                ? ha_assumed(HA_DECISIVE, "a price without the GPUs of %s", estimated)
-                : ha_assumed(host->is_reshaped ? HA_MINOR : HA_MAJOR,
-                             "a price by vCPUs alone for %s", estimated),
-            "the price of %.60s is an estimate from its vCPUs, without any GPUs",
-            estimated);
+        ha_notes_put(&design->notes, &design->arena,
+                     ha_price_note(&design->arena, estimated));
     }
     if (host->is_reshaped) {
         ha_design_note(design, "the what-if leaves %u worker%s in %u zone%s%s",

@@ -17,4 +17,7 @@ uint32_t ha_host_assumed_zones(const struct ha_design *design);
  * for a host whose pods all run on Fargate. */
 int ha_host_add_notes(struct ha_design *design, struct sim_err *err);
 
+/* Returns the note on an instance type, or a size, whose price is an estimate. */
+struct ha_note ha_price_note(struct sim_arena *arena, const char *name);
+
 #endif

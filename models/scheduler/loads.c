@@ -99,7 +99,8 @@ void ha_sched_copy_load(const struct ha_sched *sched, void *state, uint32_t from
 static bool is_column_of(const struct ha_sched *sched, uint32_t k,
                          enum ha_sched_resource resource)
 {
-    static const char *const name[] = {"cpu", "memory", "pods", HA_SCHED_VOLUMES};
+    static const char *const name[] = {"cpu", "memory", "pods", HA_SCHED_VOLUMES,
+                                       "ephemeral-storage"};
 
     return resource == HA_SCHED_OF_DEVICES
                ? k >= HA_COL_FIRST_SCALAR && ha_is_gpu(sched->column[k])
@@ -132,8 +133,9 @@ int64_t ha_sched_load_amount(const struct ha_sched_load *load,
                              enum ha_sched_resource resource)
 {
     const int64_t amount[HA_SCHED_N_RESOURCES] = {
-        load->amount[HA_COL_CPU], load->amount[HA_COL_MEMORY],
-        load->amount[HA_COL_PODS], load->volumes, load->n_devices};
+        load->amount[HA_COL_CPU],       load->amount[HA_COL_MEMORY],
+        load->amount[HA_COL_PODS],      load->volumes,
+        load->amount[HA_COL_EPHEMERAL], load->n_devices};
 
     return resource != HA_SCHED_OF_DEVICES || ha_is_gpu(load->device) ? amount[resource]
                                                                       : 0;

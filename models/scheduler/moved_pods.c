@@ -16,6 +16,7 @@
 #include "models/scheduler/moved_pods.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "models/design/node_edit.h"
@@ -25,6 +26,56 @@
 #define ENOUGH_FITS 100
 
 /* ---- which nodes may a pod use? ---- */
+
+static int by_value(const void *left, const void *right)
+{
+    const uint64_t *a = left;
+    const uint64_t *b = right;
+
+    return (*a > *b) - (*a < *b);
+}
+
+/* The lists of all classes, and of all without taints, come before the others. */
+static uint32_t list_of(uint32_t taint_class)
+{
+    _Static_assert(HA_SCHED_ANY_CLASS + 2 == 0 && HA_SCHED_UNTAINTED + 2 == 1, "wraps");
+    return taint_class + 2;
+}
+
+/* Lists the nodes of each class. The zones take turns, as in kube-scheduler's node
+ * tree. So the order of the input's nodes, and the other classes, decide nothing. */
+static void list_classes(struct ha_sched *s, struct sim_arena *arena)
+{
+    uint64_t *turn = sim_arena_calloc(arena, s->n_nodes + 1, sizeof(*turn));
+    uint64_t *n_before = sim_arena_calloc(arena, s->n_nodes + 1, sizeof(*n_before));
+    struct ha_intern rows; /* the nodes of one class in one zone */
+    uint32_t n_listed = 0;
+
+    ha_intern_init(&rows, arena);
+    for (uint32_t n = 0; n < s->n_nodes; n++) {
+        const char *zone = ha_labels_get(&s->objects->node[n].meta.labels,
+                                         "topology.kubernetes.io/zone");
+        const uint64_t row =
+            ha_intern_text(&rows, sim_arena_printf(arena, "%u %s", s->taint_class[n],
+                                                   zone != NULL ? zone : ""));
+
+        turn[n] = (n_before[row]++ * s->n_nodes + row) * s->n_nodes + n;
+    }
+    qsort(turn, s->n_nodes, sizeof(*turn), by_value);
+    s->list_first =
+        sim_arena_calloc(arena, list_of(s->n_taint_classes) + 1, sizeof(uint32_t));
+    s->listed = sim_arena_calloc(arena, 3 * (size_t)s->n_nodes + 1, sizeof(uint32_t));
+    for (uint32_t c = HA_SCHED_ANY_CLASS; c != s->n_taint_classes; c++) {
+        for (uint32_t i = 0; i < s->n_nodes; i++) {
+            const uint32_t n = (uint32_t)(turn[i] % s->n_nodes);
+
+            if (ha_sched_is_in_class(s, n, c)) {
+                s->listed[n_listed++] = n;
+            }
+        }
+        s->list_first[list_of(c) + 1] = n_listed;
+    }
+}
 
 void ha_sched_build_taint_classes(struct ha_sched_build *b)
 {
@@ -56,6 +107,7 @@ void ha_sched_build_taint_classes(struct ha_sched_build *b)
         s->is_untainted[s->taint_class[n]] = is_untainted;
     }
     s->n_taint_classes = classes.n;
+    list_classes(s, b->arena);
 }
 
 uint32_t ha_sched_taint_class(const struct ha_sched *sched, uint32_t node)
@@ -135,7 +187,7 @@ static inline enum ha_sched_resource lacks(const struct ha_sched *s,
                                            const struct ha_sched_load *load)
 {
     static const enum ha_sched_resource resource[HA_COL_FIRST_SCALAR] = {
-        HA_SCHED_OF_PODS, HA_SCHED_OF_CPU, HA_SCHED_OF_MEMORY, HA_SCHED_OF_VOLUMES};
+        HA_SCHED_OF_PODS, HA_SCHED_OF_CPU, HA_SCHED_OF_MEMORY, HA_SCHED_OF_STORAGE};
     const size_t row = row_of(s, node);
 
     for (uint32_t k = 0; k < HA_COL_FIRST_SCALAR; k++) {
@@ -189,8 +241,10 @@ static int64_t score(const struct ha_sched *s, const struct ha_sched_view *v,
 
 int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
                             const struct ha_sched_load *load,
-                            const struct ha_sched_scope *scope, uint32_t first)
+                            const struct ha_sched_scope *scope, uint64_t draw)
 {
+    const uint32_t *first = &sched->list_first[list_of(scope->taint_class)];
+    const uint32_t n = first[1] - first[0];
     const struct ha_sched_view v = ha_sched_view(sched, state);
     int32_t best = HA_SCHED_NONE;
     int64_t best_score = INT64_MIN;
@@ -198,9 +252,10 @@ int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
 
     /* This loop is most of the time of a large fleet. So it divides once, and tests
      * the room before the rules, which cost more. */
-    for (uint32_t i = 0, node = first % sched->n_nodes;
-         i < sched->n_nodes && n_fits < ENOUGH_FITS;
-         i++, node = node + 1 < sched->n_nodes ? node + 1 : 0) {
+    for (uint32_t i = 0, at = n > 0 ? (uint32_t)(draw % n) : 0;
+         i < n && n_fits < ENOUGH_FITS; i++, at = at + 1 < n ? at + 1 : 0) {
+        const uint32_t node = sched->listed[first[0] + at];
+
         if (lacks(sched, v.used, node, load) != HA_SCHED_N_RESOURCES ||
             !ha_sched_is_in_scope(sched, state, node, scope)) {
             continue;

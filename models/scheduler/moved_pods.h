@@ -49,8 +49,7 @@ bool ha_sched_claim_assume(const struct ha_sched *sched, void *state, uint32_t c
 /* ---- pod by pod ---- */
 
 /* The first resource of which the node has too little for this load, or
- * HA_SCHED_N_RESOURCES when it fits. Ephemeral storage counts as
- * HA_SCHED_OF_VOLUMES. */
+ * HA_SCHED_N_RESOURCES when it fits. */
 enum ha_sched_resource ha_sched_load_lacks(const struct ha_sched *sched,
                                            const void *state, uint32_t node,
                                            const struct ha_sched_load *load);
@@ -81,11 +80,11 @@ struct ha_sched_scope {
 bool ha_sched_is_in_scope(const struct ha_sched *sched, const void *state,
                           uint32_t node, const struct ha_sched_scope *scope);
 
-/* The node of a scope that kube-scheduler gives a pod, or HA_SCHED_NONE. The search
- * begins at node `first`, which decides among equally good nodes. */
+/* The node of a scope that kube-scheduler gives a pod, or HA_SCHED_NONE. The random
+ * number `draw` decides among equally good nodes. */
 int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
                             const struct ha_sched_load *load,
-                            const struct ha_sched_scope *scope, uint32_t first);
+                            const struct ha_sched_scope *scope, uint64_t draw);
 
 /* ---- as sums ---- */
 

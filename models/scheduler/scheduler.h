@@ -179,6 +179,7 @@ enum ha_sched_resource {
     HA_SCHED_OF_MEMORY,
     HA_SCHED_OF_PODS,
     HA_SCHED_OF_VOLUMES,
+    HA_SCHED_OF_STORAGE, /* ephemeral */
     HA_SCHED_OF_DEVICES, /* Any device can be lacking, but a share counts only GPUs. */
     HA_SCHED_N_RESOURCES
 };

@@ -170,6 +170,8 @@ struct ha_sched {
     uint32_t *taint_class; /* by node; see moved_pods.h */
     bool *is_untainted;    /* by class */
     uint32_t n_taint_classes;
+    /* The nodes of each class, and where each list begins (moved_pods.c). */
+    uint32_t *listed, *list_first;
     uint32_t *first_taint; /* by node, n_nodes + 1 */
     struct ha_sched_node_taint *node_taint;
     struct ha_sched_taint *taint; /* the well-known ones first, in table order */

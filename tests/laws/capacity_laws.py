@@ -4,15 +4,16 @@
 
 added      A what-if that adds nodes equals the dump with those Nodes added.
 tolerated  On a count that `fleet` calls tolerant, `run --survive` does not miss.
-resized    If an HA tenant passes on N evenly loaded nodes of one size, then a what-if to that
-           size, from the same load on another, asks for at most N. Above 90% on the nodes that
-           remain, the gaps of one placement decide; such exceptions are printed.
-enough     If today's nodes pass, no count is above theirs, and a count with a `*` has a cause.
+resized    If an HA tenant passes on N evenly loaded nodes of one size, and its count is no higher,
+           then a what-if to that size, from the same load on another, asks for at most N. Above
+           90% on the nodes that remain, the gaps decide; such exceptions are printed.
+enough     If today's nodes pass, nothing is ordered, and a warning explains a higher count. A
+           count with a `*` has a cause.
 slide      The capacity slide has the screen's headline, and only numbers that the JSON has.
-least      An independent packing gives a count that suffices if each pod goes to the best node.
-           kube-scheduler spreads small pods over the gaps that large ones need, so it takes more:
-           in three of four dumps at most one node in each zone, and never more than three.
-           Nor does nines ask for less than the sum of the requests.
+least      This script spreads the pods in random orders, and finds the counts on which each zone's
+           pods then fit on the others. In three of four dumps, nines is within one node in each
+           zone of them, and never further than three. Nor does nines ask for less than the sum of
+           the requests.
 """
 
 import itertools
@@ -89,40 +90,40 @@ def check_added(seed):
     assert len(tries[0]) == len(tries[1]), "other pods are in the zone"
 
 
-# ---- an independent packing ----
+# ---- an independent scheduler ----
 
 
-def packs(pods, rooms):
-    """Best fit, the largest pod first. `rooms` is changed."""
-    for asked in sorted(pods, reverse=True):
-        room = min((room for room in rooms if holds(room, asked)), default=None)
-        if room is None:
+def spreads(pods, nodes, room):
+    """Puts each pod on the emptiest of the nodes, which are lists of pods. Do all fit?"""
+    free = [[a - sum(p[k] for p in node) for k, a in enumerate(room)] for node in nodes]
+    for asked in pods:
+        roomy = [i for i in range(len(nodes)) if holds(free[i], asked)]
+        if not roomy:
             return False
-        room[:] = [a - b for a, b in zip(room, asked)]
+        best = max(roomy, key=lambda i: free[i][0] / room[0] + free[i][1] / room[1])
+        free[best] = [a - b for a, b in zip(free[best], asked)]
+        nodes[best].append(asked)
     return True
 
 
-def count_in_place(case):
-    """Nodes for a zone outage, if no pod moves before it and new nodes are empty."""
-    pods = {name: size_of(a) for a in case["apps"] for name in case["placed"] if owns(a, name)}
-
-    def tolerates(zone, n_new):
-        rooms = {n["name"]: [MCPU, MIB, 110] for n in case["nodes"] if n["zone"] != zone}
-        for name, on in case["placed"].items():
-            if on in rooms:
-                rooms[on] = [a - b for a, b in zip(rooms[on], pods[name])]
-        lost = [pods[name] for name, on in case["placed"].items() if on not in rooms]
-        return packs(lost, [*rooms.values(), *([MCPU, MIB, 110] for _ in range(2 * n_new))])
-
-    n_new = next(n for n in itertools.count() if all(tolerates(z, n) for z in "abc"))
-    return len(case["nodes"]) + 3 * n_new
-
-
 def count_anew(pods, room):
-    """Nodes for a zone outage, if the pods are packed anew: two zones hold them all."""
-    return 3 * next(
-        n for n in itertools.count(1) if packs(pods, [list(room) for _ in range(2 * n)])
-    )
+    """The counts from which two random orders of the pods, and eight, have room for each zone."""
+    r = random.Random(1)
+
+    def tolerates(count):
+        nodes = [[] for _ in range(count)]
+        if not spreads(r.sample(pods, len(pods)), nodes, room):
+            return False
+        for zone in range(3):
+            lost = [p for node in nodes[zone::3] for p in node]
+            left = [list(node) for i, node in enumerate(nodes) if i % 3 != zone]
+            if not spreads(r.sample(lost, len(lost)), left, room):
+                return False
+        return True
+
+    least = 3 * int(sum(p[0] for p in pods) / room[0] / 2)
+    lucky = next(n for n in itertools.count(least, 3) if all(tolerates(n) for _ in range(2)))
+    return lucky, next(n for n in itertools.count(lucky, 3) if all(tolerates(n) for _ in range(8)))
 
 
 def owns(app, name):
@@ -130,7 +131,7 @@ def owns(app, name):
 
 
 def excesses(seed):
-    """For each question: the nodes that nines asks for, less those of the packing."""
+    """For each question: how far the count of nines lies outside those of count_anew."""
     case = cluster(seed)
     pods = [size_of(a) for a in case["apps"] for name in case["placed"] if owns(a, name)]
     limit = max(3, len(pods) // len(case["nodes"]))
@@ -139,7 +140,7 @@ def excesses(seed):
     large_room = (large_mcpu / len(case["nodes"]), 2 * MIB, 110)
     grown = fleet(case, "--growth", "6%/month")["sizes"]  # 201% in a year
     questions = {
-        "today": (grown[0], count_in_place(case), pods, MCPU),
+        "today": (grown[0], count_anew(pods, (MCPU, MIB, 110)), pods, MCPU),
         "growth": (grown[1], count_anew(2 * pods, (MCPU, MIB, 110)), 2 * pods, MCPU),
         "type": (large["sizes"][0], count_anew(pods, large_room), pods, large_room[0]),
         "margin": (
@@ -158,13 +159,13 @@ def excesses(seed):
     for name, (size, enough, load, mcpu) in questions.items():
         n = size["nodes_needed"]["zone_loss"]
         assert n * 2 / 3 * mcpu >= 0.99 * sum(p[0] for p in load), f"{name}: {n} are too few"
-        yield name, n - enough
+        yield name, max(enough[0] - n, n - enough[1], 0)
 
 
 def check_least(seeds):
     found = [dict(excesses(seed)) for seed in seeds]
     n_far = {name: sum(one[name] > 3 for one in found) for name in found[0]}
-    print(f"of {len(found)} dumps, more than one node in each zone too many: {n_far}")
+    print(f"of {len(found)} dumps, more than one node in each zone apart: {n_far}")
     assert max(n_far.values()) <= len(found) / 4
     assert max(max(one.values()) for one in found) <= 9
 
@@ -277,7 +278,7 @@ def check_resized(seed, folder):
             fewer = with_tenant(words, evenly(apps, n_each, mcpu), folder)
             n_left = 3 * n_each - (1 if reserve == "node_loss" else n_each)
             share_left = fewer["requested_share"]["cpu"] * 3 * n_each / n_left
-            if fewer["reserves"][reserve]:
+            if fewer["reserves"][reserve] and fewer["capacity"][reserve]["nodes"] <= 3 * n_each:
                 print(f"exception: {3 * n_each} nodes pass {reserve}, then {share_left:.0%} full")
                 assert share_left > 0.9
 
@@ -289,7 +290,9 @@ def check_enough(seed, folder):
     case["placed"] = {name: on for name, on in case["placed"].items() if r.random() < 0.6}
     size = with_tenant(words, case, folder)
     counts = [needed["nodes"] for needed in size["capacity"].values()]
-    assert not size["screen"].startswith("Enough") or max(counts) <= size["nodes"], size["screen"]
+    if size["screen"].startswith("Enough"):
+        assert size["order"] is None, size["screen"]
+        assert (max(counts) > size["nodes"]) == ("better placed" in size["screen"]), size["screen"]
     assert all(size["nodes_needed"].values()) or re.search(
         r"Cause: |(cause an outage|placements|syncing| down): ", " ".join(size["screen"].split())
     ), size["screen"]

@@ -44,17 +44,19 @@ objects() {
         {apiVersion: "v1", kind: "List", items: ['"$1"']}' | file dump.json
 }
 
-@test "an added node is empty, and displaced pods are packed if that saves a node" {
-    objects six # each of six nodes has 7 CPUs requested, so one empty node is N+1
-    sized 3 '.nodes_needed.node_loss == 7' "$dump"
+@test "an added node is empty, but a count holds when the pods are spread again" {
+    objects six # each of six nodes has 7 CPUs requested, so one empty node is N+1 today
+    # Spread anew, a node has no gap for a large pod if it has over 3 CPUs of small ones.
+    sized 3 '.nodes_needed.node_loss > 7 and .order.nodes == .nodes_needed.node_loss' "$dump"
     sized 0 .passes "$dump" --set host.whatIf.nodes=7
     sized 0 .passes "$dump" --set host.whatIf.nodes=7 --set host.whatIf.maxPods=5
-    # 6.4 CPUs hold a large pod and two small ones. The other twelve fill a seventh node.
-    sized 3 '.nodes_needed | .fit == 7 and .node_loss == 8' "$dump" --set host.margin=20%
-    # 42 CPUs fill three nodes of 16.
-    sized 3 '.node_sizes[0].nodes_needed | .fit == 3 and .node_loss == 4' "$dump" --node-sizes m5.4xlarge
-    # 30 pods fill eight nodes of four.
-    sized 3 '.nodes_needed | .fit == 8 and .node_loss == 9' "$dump" --set host.whatIf.maxPods=4
+    # 6.4 CPUs hold a large pod and two small ones. If five large pods come first, the last one
+    # needs nine more nodes, so that one of them has only two small pods.
+    sized 3 '.nodes_needed | .fit > 7 and .fit <= 14 and .node_loss > .fit' "$dump" --set host.margin=20%
+    # 42 CPUs fill three nodes of 16. On four, the emptiest has under 11, so a large pod fits.
+    sized 3 '.node_sizes[0].nodes_needed | (.fit | IN(3, 4)) and (.node_loss | IN(4, 5))' "$dump" --node-sizes m5.4xlarge
+    # 30 pods fill eight nodes of four. If five large pods come first, the small ones may fill six more.
+    sized 3 '.nodes_needed | .fit >= 8 and .fit <= 12 and .node_loss > .fit' "$dump" --set host.whatIf.maxPods=4
 }
 
 @test "a cluster whose own control plane can fail has headroom, and does not tolerate" {
@@ -139,7 +141,10 @@ objects() {
     # Only the pods of a3 fit beside others, and they request the most CPU.
     objects 'def gi($n): .spec.containers[0].resources.requests.memory = "\($n)Gi"; node("a1", "a2", "a3", "a4"),
         (0 | (pod("jvm"; "a1", "a2", "a4"; "1") | gi(24)), (pod("web"; "a3"; "2") | gi(6), (gi(6) | .metadata.name = "api")))'
-    sized 3 '.nodes_needed.fit == 3' "$dump"
+    nines place "$dump" --set host.whatIf.nodes=3 --without a3
+    err_has a3
+    nines place "$dump" --set host.whatIf.nodes=3 --without a4
+    [ "$code" != 2 ]
 }
 
 @test "a cordoned node is named" {
@@ -263,7 +268,7 @@ objects() {
     objects six
     for end in 'standard output\n' 'standard output' '/tmp/out\r\n'; do
         { cat "$dump"; printf 'Cluster info dumped to %b' "$end"; } | file info.txt
-        sized 3 '.nodes_needed.node_loss == 7' "$tmp/info.txt"
+        sized 3 '.nodes == 6 and .requested_share.cpu == 7 / 8' "$tmp/info.txt"
     done
 }
 
@@ -277,9 +282,9 @@ objects() {
     nines fleet "$tmp/web.yaml" -f "$tmp/host.yaml" --years 1 --charts "$tmp" -o json
     [ "$(jq -c '[.growth.points[].virtual_clusters]' <<<"$out")" = '[1]' ]
     objects six
-    nines fleet "$dump" --charts "$tmp"
+    nines fleet "$dump" --charts "$tmp" -o json
     grep -q '<desc>With today.*s load, 1 pod stays Pending if node a0 fails<' "$tmp/fleet.svg"
-    [ "$(awk '$6 == "zone" { printf "%s ", $7 }' "$tmp/capacity.dat")" = '"6" "7" ' ]
+    [ "$(awk '$6 == "zone" { printf "%s ", $7 }' "$tmp/capacity.dat")" = "\"6\" \"$(jq .decision.order.nodes <<<"$out")\" " ]
     nines fleet "$tmp/web.yaml" --growth 5%/month
     err_has "--vary replicas"
 }
@@ -297,7 +302,7 @@ objects() {
     tests/laws/capacity_laws.py "$NINES" resized 1 12
 }
 
-@test "law: an answer that says enough asks for no more nodes, and a star has a cause" {
+@test "law: an answer that says enough orders no nodes, and a star has a cause" {
     tests/laws/capacity_laws.py "$NINES" enough 1 12
 }
 
@@ -305,7 +310,7 @@ objects() {
     tests/laws/capacity_laws.py "$NINES" slide 1 5
 }
 
-@test "law: the count is near that of an independent packing" {
+@test "law: the count is near that of an independent scheduler" {
     tests/laws/capacity_laws.py "$NINES" least 1 20
 }
 

@@ -150,9 +150,9 @@ then shrink in-a and in-b each from 5 to 3 nodes:"
 @test "a new zone needs only one of two pools that the pods can use, but each that they select" {
     # Each load fills two nodes, so a zone outage must leave two.
     host 'zones: [a, b], usage: 45%, nodePools: [{name: one, count: 1}, {name: two, count: 1}]'
-    decides 0 'sizes == [4, 5, 6]' "$tmp/host.yaml" --vary zones=2,3,4
+    decides 0 'sizes == [4, 3, 4]' "$tmp/host.yaml" --vary zones=2,3,4
     mapfile -t sets < <(jq -r '.decision.alternatives[1].cluster.set[] | "--set", .' <<<"$out")
-    sized 0 '.nodes == 5 and .reserves.zone_loss and ([.zones[].nodes] == [2, 2, 1])' "$tmp/host.yaml" "${sets[@]}"
+    sized 0 '.nodes == 3 and .reserves.zone_loss and ([.zones[].nodes] == [1, 1, 1])' "$tmp/host.yaml" "${sets[@]}"
     host 'zones: [a, b], usage: 45%, nodePools: [{name: one, count: 1}, {name: two, count: 1, taints: [{key: t}]}]'
     decides 0 'sizes == [4, 6]' "$tmp/host.yaml" --vary zones=2,3
     # The load fills 1.8 nodes. The third node moves to the new zone.

@@ -36,7 +36,7 @@ eks() {
     valid configs/schema/nines-fleet-v1.schema.json "$tmp/out"
     nines fleet "$eks" --vary nodes=1,5
     says "m5.2xlarge 7 84% 56%" # 6 or 4 of today's 7 nodes remain, and take whole pods
-    says "--set host.usage="
+    says "--usage 60%"
     sized 0 '.nodes_needed.zone_loss == 3' "$eks" --set host.usage=0%
 }
 
@@ -83,7 +83,8 @@ eks() {
     file one.yaml <<<'controlPlane: {statefulSet: {highAvailability: {replicas: 1}}}'
     # Two nodes hold the workloads of 3 tenants. There are 4 in month 2, and 9 in month 12.
     nines fleet "$tmp/one.yaml" -f "$eks" --tenants 3 --growth 10%/month --workload cpu=4
-    says "Not node-tolerant"
+    says "Add nodes before month 2"
+    says "the control plane has one replica"
     says "in month 2, grow the pool main from 3 to 6 nodes"
     says "For the load of month 12, grow the pool main from 6 to 9 nodes"
     says "The maximum of 3 nodes for the pool main is too low"

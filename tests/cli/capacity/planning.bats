@@ -111,12 +111,14 @@ says() {
     out_has "host.spareNodes=4"
 }
 
-@test "instance types have their own price, and an estimate is not named cheapest" {
+@test "instance types have their own price, and an estimate wins only against another" {
     answers 0 '.sizes[0].node_sizes | [.[].nodes_needed.zone_loss] == [12, 6, 3]
         and [.[].capacity.zone_loss.is_price_estimate] == [false, false, true]
         and (.[0].capacity.zone_loss.usd_per_month / 12 / 730.5 - 0.34 | fabs) < 0.001' \
         --node-sizes c6i.2xlarge,m6i.4xlarge,27x64Gi
     nines fleet "${host[@]}" --node-sizes m6i.4xlarge,27x64Gi
+    out_has "Switch to 27 CPU, 64Gi" # today's price is an estimate too
+    nines fleet "${host[@]}" --set 'host.nodePools[0].price=280/month' --node-sizes m6i.4xlarge,27x64Gi
     out_has "Keep today's type"
     out_has "have only an estimated price"
 }

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Finds the usage up to which each pool has room for a failure.
+ *
+ * Each candidate is tried as `--set host.usage=N%` would try it. So the user who sets
+ * the printed figure gets a pass, and a miss with one percent more. The search begins
+ * at the share of the pool that the failure leaves.
+ */
+#include "models/capacity/most_usage.h"
+
+#include "models/capacity/capacity_internal.h"
+
+static bool is_too_full(void *context, int32_t percent)
+{
+    const struct ha_size_test *test = context;
+    const struct ha_size_search *s = test->search;
+    const char *usage = sim_arena_printf(s->arena, "host.usage=%d%%", percent);
+    struct ha_size_trial *t = ha_trial_new(test, &s->scale.today);
+
+    t->settings = (struct ha_settings){1, &usage};
+    return !ha_trial_run(t, &(struct sim_err){0}) || !t->has_room[test->reserve];
+}
+
+void ha_find_most_usage(struct ha_size_search *s, const struct ha_size_trial *today)
+{
+    s->load = today->pool;
+    for (uint32_t i = 0; i < s->scale.pools->n && s->type == NULL; i++) {
+        for (enum ha_reserve r = HA_RESERVE_NODE; r <= ha_capacity_top(s->out); r++) {
+            struct ha_size_test test = {s, s->load[i].part, .reserve = r};
+            const double left_frac = 1 - s->load[i].after[r].lost_frac;
+            const double guess = 100 * left_frac * (1 - s->out->today.margin_frac);
+
+            s->out->most_usage[r][i] =
+                (uint8_t)(ha_find_first(is_too_full, &test, 1, 100, guess) - 1);
+        }
+    }
+}

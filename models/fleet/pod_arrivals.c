@@ -1,0 +1,385 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Gives a node to each pod of a host's usage (fleet_usage.c).
+ *
+ * The Pods of a dump are placed in one of two ways, pool by pool:
+ *
+ *   as they run   Each stays on its node, and new nodes are empty. That is how today's
+ *                 cluster is judged.
+ *   afresh        The pods arrive in a random order, and the scheduler spreads them.
+ *                 That is how nodes are counted, and what becomes of a pool whose load
+ *                 has grown, or whose nodes a what-if removes or resizes.
+ *
+ * So no count depends on where the pods happen to run, or on the name of their nodes'
+ * type. Large pods get no head start. Only two kinds of pods do: those of a higher
+ * priority, which would preempt the others, and those that are tied to a zone, which
+ * the others leave room for over time.
+ *
+ * A pod's random numbers follow from its size, and from the number of equal pods before
+ * it in its pool. So neither its name nor the pods of another pool change them.
+ *
+ * Growth copies today's pods, except those of the control plane. Pending Pods come
+ * last, after the virtual clusters.
+ */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/design/listed_pods.h"
+#include "models/design/node_edit.h"
+#include "models/fleet/fleet.h"
+#include "models/scheduler/moved_pods.h"
+#include "sim/check.h"
+#include "sim/memory.h"
+
+#define MOST_REFUSED   1000      /* pods of the usage; then no more are tried */
+#define LEAST_COPY     1e-6      /* of a pod; less is an error of rounding */
+#define BYTES_PER_MCPU (4 << 20) /* of a general-purpose machine */
+
+/* ---- one pod ---- */
+
+/* Puts a pod on its node, in the scheduler of each design, and links it to its
+ * peers. */
+static void add_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
+{
+    const uint32_t group = pod.source != NULL ? pod.source->peers.group : 0;
+
+    if ((f->n_others & (f->n_others - 1)) == 0) { /* 0 or a power of two */
+        f->other =
+            sim_realloc(f->other, 2 * (size_t)f->n_others + 1, sizeof(*f->other));
+    }
+    SIM_CHECK(pod.node < f->n_nodes);
+    pod.number = f->n_others;
+    pod.next_peer = f->last_peer[group];
+    f->other[f->n_others++] = pod;
+    f->last_peer[group] = group > 0 ? f->n_others : 0;
+    for (uint32_t k = 0; k < f->n_kinds; k++) {
+        ha_sched_add_load(f->kind[k].tenant.sched, f->kind[k].state, pod.node, pod.load,
+                          1);
+    }
+}
+
+static bool is_pending(const struct ha_fleet_pod *pod)
+{
+    return pod->source != NULL && pod->source->is_pending;
+}
+
+/* A pod that has lost the node or zone that it was tied to is free of it. A new pod is
+ * free of its node, and of rules that limit the number of its kind. */
+static struct ha_other_pod *freed(struct ha_fleet *f, const struct ha_other_pod *p,
+                                  bool is_new)
+{
+    struct ha_other_pod *copy = sim_arena_alloc(&f->arena, sizeof(*copy));
+    const bool leaves_node = p->tie == HA_TIED_TO_NODE && (is_new || p->node < 0);
+
+    *copy = *p;
+    if (leaves_node || (p->zone < 0 && !p->is_pending)) {
+        copy->reach.may = p->reach.may_anywhere;
+        copy->node = -1;
+        f->n_migrated +=
+            !is_new && (p->tie != HA_UNTIED ||
+                        memcmp(p->reach.may, p->reach.may_anywhere, f->n_nodes) != 0);
+    }
+    copy->peers.is_one_per_zone &= !is_new;
+    return copy;
+}
+
+static void count_pending(struct ha_fleet *f, const struct ha_fleet_pod *pod,
+                          const char *short_of)
+{
+    if (f->n_pending++ == 0) {
+        f->pending_short_of = short_of;
+        f->first_pending = *pod;
+    }
+    ha_usage_add_load(&f->pending_usage, pod->load, 1);
+}
+
+/* Finds a node for a pod, or counts it as Pending. The volumes of a workload have
+ * settled its spread over the zones, so a pod that has one does not wait for its
+ * peers. */
+static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
+{
+    if (f->n_pending >= MOST_REFUSED) {
+        count_pending(f, &pod, NULL);
+        return;
+    }
+    const struct ha_fleet_view v = {f, f->kind[0].tenant.sched, f->kind[0].state, NULL};
+    const struct ha_other_pod *source = pod.source;
+    struct ha_other_pod *copy =
+        source != NULL ? freed(f, source, pod.is_new || source->is_pending) : NULL;
+    struct ha_refusal why = {NULL, NULL, NULL};
+
+    if (copy != NULL && copy->tie == HA_TIED_TO_ZONE && copy->zone >= 0) {
+        copy->peers.zone_skew = 0;
+    }
+    pod.source = copy;
+    const int32_t node = ha_fleet_find_node(&v, &pod, f->n_pending == 0 ? &why : NULL);
+
+    if (node == HA_SCHED_NONE) {
+        if (!ha_fleet_needs_control_plane(f, &pod)) {
+            count_pending(f, &pod, why.short_of);
+        }
+        return;
+    }
+    pod.node = (uint32_t)node;
+    if (copy != NULL) {
+        copy->node = node;
+        copy->zone = (int32_t)f->kind[0].tenant.design->host.node[node].zone;
+        copy->peers.zone_skew = source->peers.zone_skew;
+    }
+    add_pod(f, pod);
+}
+
+static uint32_t pool_of(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
+{
+    return ha_sched_taint_class(f->kind->tenant.sched, pod->node);
+}
+
+/* A Pending pod that no empty node would take does not wait for room. */
+static bool waits_for_room(const struct ha_host *host, const struct ha_other_pod *p)
+{
+    for (uint32_t n = 0;
+         n < host->n_nodes + host->n_spares && p->tie != HA_TIED_TO_NODE; n++) {
+        const struct ha_host_node *node = ha_host_node_at(host, n);
+        const struct ha_node_usage room = ha_host_node_amounts(node, "allocatable");
+        const struct ha_node_usage used = ha_host_node_amounts(node, "overhead");
+
+        if (p->reach.may[n] && p->asked.amount[0] <= room.amount[0] - used.amount[0] &&
+            p->asked.amount[1] <= room.amount[1] - used.amount[1] &&
+            ha_node_devices(node, "allocatable", p->device) >= p->n_devices) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Is the pod a part of the control plane's own load? Nodes without taints also run
+ * ordinary pods. */
+static bool is_of_control_plane(const struct ha_fleet *f, const struct ha_host *host,
+                                const struct ha_fleet_pod *pod)
+{
+    return ha_fleet_needs_control_plane(f, pod) ||
+           (!is_pending(pod) &&
+            !ha_sched_is_in_class(f->kind[0].tenant.sched, pod->node,
+                                  HA_SCHED_UNTAINTED) &&
+            ha_node_is_control_plane(host->node[pod->node].object));
+}
+
+/* ---- the order of the pods ---- */
+
+/* Sorts by the first of three keys that differs, the higher one first. */
+static int by_keys(const int64_t *a, const int64_t *b)
+{
+    const int k = a[0] != b[0] ? 0 : a[1] != b[1] ? 1 : 2;
+
+    return (a[k] < b[k]) - (a[k] > b[k]);
+}
+
+/* Pods of a dump come first: those that have less choice, then the larger ones. */
+static int by_size(const void *left, const void *right)
+{
+    const struct ha_fleet_pod *pod[] = {left, right};
+    int64_t key[2][3] = {{0}};
+
+    for (int i = 0; i < 2; i++) {
+        const struct ha_other_pod *p = pod[i]->source;
+
+        if (p != NULL) {
+            key[i][0] = 1 + p->tie;
+            key[i][1] = p->asked.amount[0] + p->asked.amount[1] / BYTES_PER_MCPU;
+        }
+        key[i][2] = -(int64_t)pod[i]->number;
+    }
+    return by_keys(key[0], key[1]);
+}
+
+/* The seed's upper half shuffles the pods, and their numbers break its ties. */
+static int by_arrival(const void *left, const void *right)
+{
+    const struct ha_fleet_pod *pod[] = {left, right};
+    int64_t key[2][3];
+
+    for (int i = 0; i < 2; i++) {
+        key[i][0] = pod[i]->source != NULL ? 1 + pod[i]->source->tie : 0;
+        key[i][1] = pod[i]->priority;
+        key[i][2] = (int64_t)(pod[i]->seed >> 32 << 32 | pod[i]->number);
+    }
+    return by_keys(key[0], key[1]);
+}
+
+/* Returns another seed for each n. */
+static uint64_t vary(uint64_t seed, uint64_t n)
+{
+    return ha_tenant_next(&(uint64_t){ha_tenant_next(&seed) + n});
+}
+
+static void give_seeds(struct ha_fleet *f)
+{
+    uint32_t *n_before =
+        sim_arena_calloc(&f->arena, f->n_listed + 1, sizeof(*n_before));
+    struct ha_intern kinds;
+
+    ha_intern_init(&kinds, &f->arena);
+    for (uint32_t i = 0; i < f->n_listed; i++) {
+        struct ha_fleet_pod *pod = &f->listed[i];
+        const uint64_t size =
+            vary((uint64_t)pod->load->scored[0], (uint64_t)pod->load->scored[1]);
+        const uint64_t kind[] = {size, pool_of(f, pod)};
+
+        pod->seed = vary(size, n_before[ha_intern(&kinds, kind, sizeof(kind))]++);
+    }
+}
+
+/* ---- growth ---- */
+
+/* Adds a part of a pod that stands for a usage. */
+static void add_part(struct ha_fleet *f, struct ha_fleet_pod pod, double part)
+{
+    struct ha_sched_load *load = sim_arena_alloc(&f->arena, sizeof(*load));
+
+    SIM_CHECK(pod.source == NULL && part < 1);
+    *load = *pod.load;
+    for (int r = 0; r < 2; r++) {
+        load->amount[r + 1] = load->scored[r] =
+            (int64_t)(part * (double)load->scored[r]);
+    }
+    pod.load = load;
+    ha_fleet_list_pod(f, pod);
+}
+
+/* Growth copies each pool's pods at even distances, and so pods of all sizes. Real pods
+ * come whole. A usage is only cut into pods, so it gets back what rounding takes. */
+static void add_growth(struct ha_fleet *f, const struct ha_host *host)
+{
+    const double more = f->load_frac - 1;
+    const uint32_t n_today = f->n_listed;
+    uint32_t *n_seen = sim_arena_calloc(&f->arena, f->n_nodes + 1, sizeof(*n_seen));
+    struct ha_fleet_pod *last =
+        sim_arena_calloc(&f->arena, f->n_nodes + 1, sizeof(*last));
+
+    SIM_CHECK(more > 0);
+    if (n_today > 1) {
+        qsort(f->listed, n_today, sizeof(*f->listed), by_size);
+    }
+    for (uint32_t i = 0; i < n_today; i++) {
+        struct ha_fleet_pod pod = f->listed[i];
+        const uint32_t k = n_seen[pool_of(f, &pod)]++;
+
+        if ((is_pending(&pod) && !waits_for_room(host, pod.source)) ||
+            is_of_control_plane(f, host, &pod)) {
+            continue;
+        }
+        pod.is_new = true;
+        for (long n = lround((k + 1) * more) - lround(k * more); n > 0; n--) {
+            pod.seed = vary(pod.seed, 0);
+            ha_fleet_list_pod(f, pod);
+        }
+        last[pool_of(f, &pod)] = pod;
+    }
+    for (uint32_t pool = 0; pool <= f->n_nodes; pool++) {
+        const double rest = n_seen[pool] * more - round(n_seen[pool] * more);
+
+        if (last[pool].is_new && last[pool].source == NULL && rest > LEAST_COPY) {
+            add_part(f, last[pool], rest);
+        }
+    }
+}
+
+/* ---- all pods ---- */
+
+/* Has a what-if removed the node of a running Pod, or changed it? */
+static bool is_displaced(const struct ha_host *host, const struct ha_fleet_pod *pod)
+{
+    const struct ha_other_pod *p = pod->source;
+
+    if (p == NULL || p->is_pending) {
+        return false;
+    }
+    return p->node < 0 || (p->tie != HA_TIED_TO_NODE && host->is_reshaped &&
+                           (p->is_displaced || (host->node[pod->node].is_worker &&
+                                                !p->reach.may[pod->node])));
+}
+
+/* Could the scheduler put a Pod on its own node again? If not, as on a cordoned node,
+ * the Pod has no part in a fresh placement. */
+static bool could_return(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
+{
+    const struct ha_sched *sched = f->kind->tenant.sched;
+    const struct ha_other_pod *p = pod->source;
+
+    return p != NULL && p->tie != HA_TIED_TO_NODE && !p->needs_control_plane &&
+           p->reach.may[pod->node] &&
+           ha_sched_could_hold(sched, pod->node, pod->load) &&
+           ha_sched_is_open(sched, f->kind->state, pod->node, HA_SCHED_ANY_CLASS);
+}
+
+/* Does a pod stay where it is? A node that is not Ready loses all its Pods but those
+ * that are tied to it. A running Pod has its devices. */
+static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
+                       const struct ha_fleet_pod *pod, bool is_fresh)
+{
+    if (pod->is_new || is_pending(pod) || is_displaced(host, pod) ||
+        (is_fresh && could_return(f, pod))) {
+        return false;
+    }
+    if (ha_fleet_is_down(f, pod->node)) {
+        return pod->source != NULL && pod->source->tie == HA_TIED_TO_NODE;
+    }
+    return ha_sched_load_lacks(f->kind[0].tenant.sched, f->kind[0].state, pod->node,
+                               pod->load) >= HA_SCHED_OF_DEVICES;
+}
+
+void ha_fleet_place_usage(struct ha_fleet *f, const struct ha_fleet_order *order,
+                          uint32_t attempt)
+{
+    const struct ha_host *host = &order->design[0]->host;
+    bool *is_fresh =
+        sim_arena_calloc(&f->arena, f->n_nodes + 1, sizeof(bool)); /* by pool */
+    uint32_t n_moving = 0;
+
+    give_seeds(f);
+    if (f->load_frac > 1) {
+        add_growth(f, host);
+    }
+    for (uint32_t i = 0; i < f->n_listed && host->others != NULL; i++) {
+        if (order->is_fresh || f->load_frac > 1 || is_displaced(host, &f->listed[i])) {
+            f->is_fresh = is_fresh[pool_of(f, &f->listed[i])] = true;
+        }
+    }
+    for (uint32_t i = 0; i < f->n_listed; i++) {
+        struct ha_fleet_pod pod = f->listed[i];
+
+        pod.seed = vary(pod.seed, is_fresh[pool_of(f, &pod)] ? attempt : 0);
+        if (keeps_node(f, host, &pod, is_fresh[pool_of(f, &pod)])) {
+            add_pod(f, pod);
+        } else {
+            f->listed[n_moving++] = pod;
+        }
+    }
+    f->n_listed = n_moving;
+    if (n_moving > 1) {
+        qsort(f->listed, n_moving, sizeof(*f->listed), by_arrival);
+    }
+    for (uint32_t i = 0; i < n_moving; i++) {
+        if (f->listed[i].is_new || !is_pending(&f->listed[i])) {
+            place_pod(f, f->listed[i]);
+        }
+    }
+}
+
+void ha_fleet_place_pending(struct ha_fleet *f, const struct ha_host *host)
+{
+    for (uint32_t i = 0; i < f->n_listed; i++) {
+        const struct ha_fleet_pod *pod = &f->listed[i];
+
+        if (pod->is_new || !is_pending(pod)) {
+            continue;
+        }
+        if (!waits_for_room(host, pod->source)) {
+            f->unplaceable = pod;
+        } else if (!is_of_control_plane(f, host, pod)) {
+            f->n_new++;
+            place_pod(f, *pod);
+        }
+    }
+}
