@@ -383,7 +383,9 @@ static void find_sizes(struct ha_size_search *s, const struct ha_reserves *today
     const struct ha_capacity_request *q = s->request;
     const enum ha_reserve top = ha_capacity_top(s->out);
     struct whole order = {
-        size_unknown(s), {s, HA_ALL_POOLS, .kept_up = top, .is_fresh = true}, false};
+        size_unknown(s),
+        {s, HA_ALL_POOLS, .kept_up = top, .is_fresh = true, .only_measures = true},
+        false};
     struct whole least = order;
     struct whole needed[HA_N_RESERVES] = {order, order, order};
     bool has_least = false;

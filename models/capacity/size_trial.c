@@ -101,8 +101,10 @@ static int place(struct ha_fleet *fleet, const struct ha_size_test *test,
 {
     const struct ha_size_search *s = test->search;
     const struct ha_host *host = &q.target->design.host;
-    struct ha_fleet_order order = {
-        .seed = q.study->seed, .is_fresh = test->is_fresh, .reserve = test->reserve};
+    struct ha_fleet_order order = {.seed = q.study->seed,
+                                   .is_fresh = test->is_fresh,
+                                   .reserve = test->only_measures ? HA_RESERVE_FIT
+                                                                  : test->reserve};
 
     if (test->pools != HA_ALL_POOLS) {
         bool *is_ignored = sim_arena_calloc(s->arena, host->n_nodes, sizeof(bool));

@@ -17,6 +17,7 @@ struct ha_size_test {
     enum ha_reserve reserve, kept_up;
     bool
         is_fresh; /* A dump's Pods are placed afresh, and else they stay if they can. */
+    bool only_measures; /* The size has passed already, so one placement will do. */
     bool ignores_stranded;
     bool keeps_autoscalers; /* They then act in the pools that stay as they are. */
     bool prefers_on_demand; /* No spot pool grows if an on-demand pool can. */

@@ -410,8 +410,8 @@ int ha_fleet_place_order(struct ha_fleet *f, struct ha_fleet_order o,
     uint32_t attempt = 1;
     int code = place_once(f, o, attempt, err);
 
-    while (code == 0 && f->is_fresh && attempt < FRESH_ATTEMPTS &&
-           ha_fleet_has_room(f, o.reserve)) {
+    while (code == 0 && f->is_fresh && o.reserve != HA_RESERVE_FIT &&
+           attempt < FRESH_ATTEMPTS && ha_fleet_has_room(f, o.reserve)) {
         ha_fleet_release(f);
         code = place_once(f, o, ++attempt, err);
     }

@@ -67,7 +67,9 @@ struct ha_fleet_order {
     bool is_fresh; /* A dump's Pods are placed afresh, even if they could stay. */
     /* By node: true if its usage is left out. NULL leaves out nothing. */
     const bool *is_ignored;
-    enum ha_reserve reserve; /* by which fresh placements are compared */
+    /* The failure in which fresh placements are compared. Without one, the first is
+     * taken. */
+    enum ha_reserve reserve;
 };
 
 /* It must not be moved. */

@@ -16,6 +16,7 @@
 #include "models/design/node_edit.h"
 #include "models/fleet/fleet_loss.h"
 #include "models/scheduler/moved_pods.h"
+#include "sim/check.h"
 
 #define ALL_TRIED 500
 
@@ -316,10 +317,9 @@ bool ha_fleet_has_room(struct ha_fleet *f, enum ha_reserve reserve)
 
     reserve = reserve == HA_RESERVE_ZONE && r.standing.n_zones < 2 ? HA_RESERVE_NODE
                                                                    : reserve;
+    SIM_CHECK(reserve != HA_RESERVE_FIT);
     r.has_pool_room[reserve] = ha_fleet_fits(f);
-    if (reserve != HA_RESERVE_FIT) {
-        (reserve == HA_RESERVE_ZONE ? lose_zones : lose_nodes)(f, &r, false);
-    }
+    (reserve == HA_RESERVE_ZONE ? lose_zones : lose_nodes)(f, &r, false);
     return r.has_pool_room[reserve];
 }
 
