@@ -35,7 +35,7 @@ void ha_trial_note(struct ha_size_trial *t, struct ha_fleet *f,
     const struct ha_size_search *s = t->test.search;
     const struct ha_host *host = &f->kind[0].tenant.design->host;
 
-    t->is_drawn = f->is_fresh;
+    t->is_drawn = f->needs_luck;
     t->n_nodes = r->standing.n_nodes;
     t->is_for_drain = r->standing.is_for_drain;
     t->lacks_zones = r->standing.lack == HA_LACKS_ZONES;

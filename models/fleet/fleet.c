@@ -10,7 +10,7 @@
  * A fresh placement of a dump's Pods (pod_arrivals.c) is one of many that the scheduler
  * could make, and may have room by luck. A count that rested on it would fail in the
  * cluster that is built from it. So several are tried, and the first that lacks room is
- * kept.
+ * kept. If all pods are small, one placement is as good as another.
  *
  * Leaves out: preemption and the autoscaler before a loss; affinity to pods of
  * other namespaces.
@@ -410,7 +410,7 @@ int ha_fleet_place_order(struct ha_fleet *f, struct ha_fleet_order o,
     uint32_t attempt = 1;
     int code = place_once(f, o, attempt, err);
 
-    while (code == 0 && f->is_fresh && o.reserve != HA_RESERVE_FIT &&
+    while (code == 0 && f->needs_luck && o.reserve != HA_RESERVE_FIT &&
            attempt < FRESH_ATTEMPTS && ha_fleet_has_room(f, o.reserve)) {
         ha_fleet_release(f);
         code = place_once(f, o, ++attempt, err);

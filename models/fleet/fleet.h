@@ -109,7 +109,7 @@ struct ha_fleet {
     /* By node: what its pods request that take no other node after it has failed, alone
      * (0) or with its zone (1). It is known once that loss has been played. */
     int64_t (*staying)[2][HA_SCHED_N_RESOURCES];
-    bool is_fresh; /* The Pods of some pool were placed afresh. */
+    bool needs_luck; /* Large Pods were placed afresh, so their order may decide. */
     /* The pods of node n are pod[first_pod[n]] to pod[first_pod[n + 1] - 1]. */
     struct ha_fleet_pod *pod;
     uint32_t *first_pod;

@@ -153,16 +153,26 @@ static const char *name_rule(const struct ha_fleet_view *v,
     return pod->peers.zone_skew > 0 ? "zones (spread)" : HA_SHORT_OF_MATCHES;
 }
 
+/* Most pods have no rule but their selectors. */
+static bool selects(const void *context, uint32_t n)
+{
+    const struct asking *a = context;
+
+    return a->pod->source->reach.may[a->v->fleet->origin[n]];
+}
+
 int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
                            const struct ha_fleet_pod *pod, struct ha_refusal *why)
 {
     struct asking a;
-    struct ha_sched_scope scope = {own_class(v->fleet, pod),
-                                   pod->source != NULL ? allows : NULL, &a};
+    struct ha_sched_scope scope = {own_class(v->fleet, pod), NULL, &a};
     const uint64_t draw = ha_tenant_next(&(uint64_t){~pod->seed});
 
     if (pod->source != NULL) {
         begin(&a, v, pod);
+        scope.allows = pod->source->tie == HA_UNTIED && pod->source->peers.group == 0
+                           ? selects
+                           : allows;
     }
     int32_t node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, draw);
 

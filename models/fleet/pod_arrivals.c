@@ -33,6 +33,7 @@
 #include "sim/memory.h"
 
 #define MOST_REFUSED   1000      /* pods of the usage; then no more are tried */
+#define SMALL_PODS     16        /* A node holds this many of a small pod. */
 #define LEAST_COPY     1e-6      /* of a pod; less is an error of rounding */
 #define BYTES_PER_MCPU (4 << 20) /* of a general-purpose machine */
 
@@ -313,6 +314,16 @@ static bool could_return(const struct ha_fleet *f, const struct ha_fleet_pod *po
            ha_sched_is_open(sched, f->kind->state, pod->node, HA_SCHED_ANY_CLASS);
 }
 
+/* Can the gaps of one placement keep a pod out of nodes that are not full? */
+static bool is_large(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
+{
+    struct ha_sched_load many = *pod->load;
+
+    many.amount[1] *= SMALL_PODS;
+    many.amount[2] *= SMALL_PODS;
+    return !ha_sched_could_hold(f->kind->tenant.sched, pod->node, &many);
+}
+
 /* Does a pod stay where it is? A node that is not Ready loses all its Pods but those
  * that are tied to it. A running Pod has its devices. */
 static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
@@ -343,7 +354,8 @@ void ha_fleet_place_usage(struct ha_fleet *f, const struct ha_fleet_order *order
     }
     for (uint32_t i = 0; i < f->n_listed && host->others != NULL; i++) {
         if (order->is_fresh || f->load_frac > 1 || is_displaced(host, &f->listed[i])) {
-            f->is_fresh = is_fresh[pool_of(f, &f->listed[i])] = true;
+            is_fresh[pool_of(f, &f->listed[i])] = true;
+            f->needs_luck |= is_large(f, &f->listed[i]);
         }
     }
     for (uint32_t i = 0; i < f->n_listed; i++) {

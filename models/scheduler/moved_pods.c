@@ -219,8 +219,8 @@ enum ha_sched_resource ha_sched_load_lacks(const struct ha_sched *sched,
     return lacks(sched, ha_sched_view(sched, state).used, node, load);
 }
 
-static int64_t score(const struct ha_sched *s, const struct ha_sched_view *v,
-                     uint32_t node, const struct ha_sched_load *load)
+static inline int64_t score(const struct ha_sched *s, const struct ha_sched_view *v,
+                            uint32_t node, const struct ha_sched_load *load)
 {
     int64_t free_percent = 0;
     double share[2] = {0, 0};
@@ -231,7 +231,10 @@ static int64_t score(const struct ha_sched *s, const struct ha_sched_view *v,
         const int64_t scored = v->scored[(size_t)node * 2 + k] + load->scored[k];
 
         if (all > 0) {
-            free_percent += scored > all ? 0 : (all - scored) * 100 / all;
+            /* This equals the division of integers, and is faster. */
+            free_percent += scored > all
+                                ? 0
+                                : (int64_t)((double)(all - scored) * 100 / (double)all);
             share[k] =
                 (double)(v->used[cell] + load->amount[HA_COL_CPU + k]) / (double)all;
         }
@@ -257,7 +260,8 @@ int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
         const uint32_t node = sched->listed[first[0] + at];
 
         if (lacks(sched, v.used, node, load) != HA_SCHED_N_RESOURCES ||
-            !ha_sched_is_in_scope(sched, state, node, scope)) {
+            v.flags[node] != HA_SCHED_NODE_PRESENT ||
+            (scope->allows != NULL && !scope->allows(scope->context, node))) {
             continue;
         }
         const int64_t total = score(sched, &v, node, load);
