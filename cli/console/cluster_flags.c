@@ -132,7 +132,12 @@ static void check_flags(struct cli_cluster *c, bool is_whole, struct sim_err *er
                 most < USUAL_ZONES ? c->nodes : "3", err);
     }
     if (c->usage != NULL && ha_units_read_percent(c->usage, &share) != NULL) {
-        correct(&c->usage, "--usage", "a percentage from 0% to 100%", "55%", err);
+        const char *meant = TEXT("%s%%", c->usage);
+
+        correct(&c->usage, "--usage", "a percentage from 0% to 100%",
+                ha_units_read_percent(meant, &share) == NULL && share >= 0.01 ? meant
+                                                                              : "55%",
+                err);
     }
 }
 

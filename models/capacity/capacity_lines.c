@@ -414,8 +414,7 @@ static void add_luck(struct ha_capacity_decision *d, struct sim_arena *arena)
         const char *large = c->limit[ha_capacity_top(c)][i].large_pod;
 
         if (fresh->count[i] >=
-                c->order.count[i] + ha_pool_n_zones(&c->pools->pool[i]) &&
-            !c->use[i].is_shared) {
+            c->order.count[i] + ha_pool_n_zones(&c->pools->pool[i])) {
             add(d, HA_LABEL_WARNING,
                 TEXT("Today's pods are better placed than the scheduler would place "
                      "them. After an upgrade, they need %u nodes in %s%s.",

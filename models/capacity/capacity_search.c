@@ -214,8 +214,10 @@ static struct ha_size_trial *find_order(struct ha_size_test test,
     const struct ha_host_scale *scale = &test.search->scale;
     struct ha_host_size size = needed->size;
 
-    test.is_fresh = false;
     test.keeps_autoscalers = true;
+    const struct ha_size_test lasting = test;
+
+    test.is_fresh = false;
     struct ha_size_trial *t = ha_trial_of(&test, &scale->today);
 
     if (ha_trial_passes(&test, t)) {
@@ -234,7 +236,10 @@ static struct ha_size_trial *find_order(struct ha_size_test test,
     for (uint32_t i = scale->pools->n; i-- > 0;) {
         size = t->size;
         memcpy(size.n[i], scale->today.n[i], sizeof(*size.n));
-        t = ha_trial_better(&test, t, &size);
+        /* An order lasts only if it also holds once the pods have moved. */
+        if (ha_trial_passes(&lasting, ha_trial_of(&lasting, &size))) {
+            t = ha_trial_better(&test, t, &size);
+        }
     }
     return t;
 }

@@ -128,15 +128,17 @@ static void warn(struct ha_design *design, const struct ha_fleet *f,
                           "for those; nines fleet finds the number of nodes",
                           f->n, design->host.n_tenants, design->nouns.tenant);
     } else if (worst->n_no_room > 0) {
-        ha_design_warn_as(design,
-                          ha_brief(HA_NOTE_NO_ROOM, HA_DECISIVE,
-                                   "no headroom for a zone outage (insufficient %s)",
-                                   worst->short_of),
-                          "the host cluster has no headroom for a zone outage: without "
-                          "zone %.60s, %u pod%s Pending (insufficient %s); "
-                          "nines fleet finds the number of nodes",
-                          worst->name, worst->n_no_room,
-                          worst->n_no_room == 1 ? " stays" : "s stay", worst->short_of);
+        ha_design_warn_as(
+            design,
+            ha_brief(
+                HA_NOTE_NO_ROOM, HA_DECISIVE,
+                "the host cluster has no headroom for a zone outage (insufficient %s)",
+                worst->short_of),
+            "the host cluster has no headroom for a zone outage: without "
+            "zone %.60s, %u pod%s Pending (insufficient %s); "
+            "nines fleet finds the number of nodes",
+            worst->name, worst->n_no_room, worst->n_no_room == 1 ? " stays" : "s stay",
+            worst->short_of);
     }
 }
 

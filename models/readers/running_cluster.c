@@ -24,6 +24,7 @@
 #include "models/readers/forms.h"
 #include "models/text/shown_values.h"
 #include "models/text/yaml_file.h"
+#include "models/readers/other_host.h"
 
 /* These kinds decide where pods can go, or hold settings for a design in another
  * file. */
@@ -113,6 +114,7 @@ enum ha_cluster_part ha_cluster_part_of(struct sim_arena *arena, struct ha_docs 
 
         /* kubectl writes an empty List for a cluster without volumes. */
         is_part &= (i > 0 && ha_yaml_is_null(object)) || ha_app_is(object, "List") ||
+                   (ha_app_is(object, "Host") && ha_docs_describe_nodes(arena, docs)) ||
                    (ha_is_among(ha_yaml_text_at(object, "kind"), CLUSTER_KINDS) &&
                     ha_form_of(object) == NULL);
     }

@@ -21,7 +21,7 @@ bool ha_input_has_design(struct sim_arena *arena,
 
 enum ha_cluster_part {
     HA_PART_NONE,    /* a design, or settings */
-    HA_PART_OBJECTS, /* only Nodes, Pods, volumes and the like */
+    HA_PART_OBJECTS, /* only Nodes, Pods, volumes and the like, or a host file */
     HA_PART_DUMP     /* workloads with their running Pods */
 };
 

@@ -107,6 +107,14 @@ class() {
     expect_code 3
 }
 
+@test "a saved cluster is the host, also as an argument" {
+    "$NINES" import "${cluster[@]}" | file saved.yaml
+    diff <("$NINES" compare $values "$BATS_TEST_TMPDIR/saved.yaml" --replicas 3 "${quick[@]}" | head -n 1) \
+        <("$NINES" compare $values -f "$BATS_TEST_TMPDIR/saved.yaml" --replicas 3 "${quick[@]}" | head -n 1)
+    nines fleet --nodes 6 --node-type 4x8Gi --usage 75
+    err_has "--usage 75%"
+}
+
 @test "every command with a host takes the flags, and its suggestions work" {
     local line
 
