@@ -10,8 +10,8 @@
  * The simulation applies the quota to replacement pods and to the surge pods of
  * roll-outs (models/kube/quota_admission.c).
  *
- * Not included: pods of the tenant's workloads, which share the quota but are
- * unknown to nines, and quotas on kinds of objects that the chart does not count on
+ * The tenant's workloads count if they are in the input, and are synced to that
+ * namespace. Not included: quotas on kinds of objects that the chart does not count on
  * (Secrets, ConfigMaps).
  */
 #include "models/design/quota.h"
@@ -20,6 +20,7 @@
 #include <string.h>
 
 #include "models/design/pod_resources.h"
+#include "models/design/syncer.h"
 #include "models/text/input_faults.h"
 #include "models/text/number_text.h"
 #include "models/text/units.h"
@@ -77,7 +78,7 @@ static struct total total_of(const struct ha_design *design)
     struct total total = {{{0}, {0}}, 0, 0, 0, 0};
 
     for (uint32_t w = 0; w < design->n_workloads; w++) {
-        if (!design->workload[w]->is_store) {
+        if (ha_syncer_counts_in_quota(design, design->workload[w])) {
             add_workload(design->workload[w], &total);
         }
     }
@@ -273,7 +274,9 @@ uint32_t ha_quota_limits(const struct ha_design *design, struct ha_quota_limit *
         for (uint32_t w = 0; w < design->n_workloads; w++) {
             const struct need pod = need_of_pod(design->workload[w]);
 
-            l->need[w] = design->workload[w]->is_store ? 0 : amount_of(&pod, keys[k]);
+            l->need[w] = ha_syncer_counts_in_quota(design, design->workload[w])
+                             ? amount_of(&pod, keys[k])
+                             : 0;
         }
         n++;
     }

@@ -47,7 +47,6 @@ static const struct rejected {
     {"affinity.podAffinity" PREFERRED, "podAffinityTerm.matchLabelKeys", 31},
     {"affinity.podAntiAffinity" REQUIRED, "matchLabelKeys", 31},
     {"affinity.podAntiAffinity" PREFERRED, "podAffinityTerm.matchLabelKeys", 31}};
-enum { N_REJECTED = sizeof(rejected) / sizeof(*rejected) };
 
 bool ha_syncer_copies_pods(const struct ha_design *design)
 {
@@ -72,33 +71,41 @@ static bool is_mapped(const struct ha_design *design, const char *space)
            ha_is_true_at(design->values, "experimental.multiNamespaceMode.enabled");
 }
 
+/* Do the pods of this object run in the vCluster's own namespace on the host? */
+static bool shares_namespace(const struct ha_design *design,
+                             const struct ha_yaml *object, bool is_inside)
+{
+    const char *space = ha_yaml_text_at(object, "metadata.namespace");
+
+    if (is_inside) {
+        return ha_syncer_copies_pods(design) &&
+               (object == NULL || !is_mapped(design, space));
+    }
+    return space[0] == '\0' || design->namespace_name == NULL ||
+           strcmp(space, design->namespace_name) == 0;
+}
+
 const struct ha_yaml *ha_syncer_limit_range(const struct ha_design *design,
                                             const struct ha_yaml *object,
                                             bool is_inside)
 {
-    const char *space = ha_yaml_text_at(object, "metadata.namespace");
-
-    if (!design->vcluster.has_limit_range) {
-        return NULL;
-    }
-    const bool is_elsewhere =
-        is_inside ? !ha_syncer_copies_pods(design) ||
-                        (object != NULL && is_mapped(design, space))
-                  : space[0] != '\0' && design->namespace_name != NULL &&
-                        strcmp(space, design->namespace_name) != 0;
-
-    return is_elsewhere ? NULL : ha_yaml_at(design->values, "policies.limitRange");
+    return design->vcluster.has_limit_range &&
+                   shares_namespace(design, object, is_inside)
+               ? ha_yaml_at(design->values, "policies.limitRange")
+               : NULL;
 }
 
-bool ha_syncer_passes_key(const struct ha_design *design, const struct ha_workload *w,
-                          const char *key)
+bool ha_syncer_counts_in_quota(const struct ha_design *design,
+                               const struct ha_workload *w)
 {
-    bool is_listed = false;
+    return !w->is_store &&
+           (w->synced_by == NULL || shares_namespace(design, w->object, true));
+}
 
-    for (size_t i = 0; i < N_REJECTED; i++) {
-        is_listed |= strcmp(rejected[i].key, key) == 0;
-    }
-    return !is_listed || w->synced_by == NULL || !ha_syncer_copies_pods(design);
+bool ha_syncer_bars_label_keys(const struct ha_design *design,
+                               const struct ha_workload *w)
+{
+    return w->synced_by != NULL && ha_syncer_copies_pods(design);
 }
 
 /* A version that cannot be read is taken to be a recent one. */
@@ -157,11 +164,11 @@ void ha_syncer_add_doubts(struct ha_design *design, const char *service)
     for (uint32_t i = 0; i < design->n_workloads; i++) {
         const struct ha_workload *w = design->workload[i];
 
-        if (w->synced_by == NULL || !ha_syncer_copies_pods(design) ||
-            w->keys.scheduling == NULL || !ha_service_needs(design, judged, w)) {
+        if (!ha_syncer_bars_label_keys(design, w) || w->keys.scheduling == NULL ||
+            !ha_service_needs(design, judged, w)) {
             continue;
         }
-        for (size_t k = 0; k < N_REJECTED; k++) {
+        for (size_t k = 0; k < sizeof(rejected) / sizeof(*rejected); k++) {
             doubt_list(design, w, &rejected[k]);
         }
     }

@@ -25,10 +25,14 @@ const struct ha_yaml *ha_syncer_limit_range(const struct ha_design *design,
                                             const struct ha_yaml *object,
                                             bool is_inside);
 
-/* May a patch give the placement rules of this workload that key? The answer does not
- * depend on a version, because an upgrade must not break the patched workload. */
-bool ha_syncer_passes_key(const struct ha_design *design, const struct ha_workload *w,
-                          const char *key);
+/* Does the chart's ResourceQuota count the pods of this workload? */
+bool ha_syncer_counts_in_quota(const struct ha_design *design,
+                               const struct ha_workload *w);
+
+/* Must the placement rules of this workload do without matchLabelKeys? The answer does
+ * not depend on a version, because an upgrade must not break a patched workload. */
+bool ha_syncer_bars_label_keys(const struct ha_design *design,
+                               const struct ha_workload *w);
 
 /* Adds a doubt for each key with which the host cluster rejects pods that the service
  * of this name needs. NULL stands for the first service. */

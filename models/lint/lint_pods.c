@@ -336,7 +336,7 @@ static void exclude_strangers(struct ha_lint *lint, const struct ha_lint_pods *p
             if (other->keys.scheduling != NULL &&
                 strcmp(other->keys.scheduling, pods->scheduling) == 0) {
                 /* Shards share their constraint, so each counts by its own label. */
-                if (ha_syncer_passes_key(lint->design, other, "matchLabelKeys")) {
+                if (!ha_syncer_bars_label_keys(lint->design, other)) {
                     ha_lint_fix(lint, "%.*s.matchLabelKeys[0]=%s",
                                 (int)(strrchr(selector, '.') - selector), selector,
                                 HA_LINT_STRING(lint, key));

@@ -71,7 +71,7 @@ void ha_lint_fix_revisions(struct ha_lint *lint, const struct ha_lint_pods *pods
     const char *list = HA_LINT_TEXT(lint, "%s.matchLabelKeys", path);
 
     if (!pods->workload->is_statefulset && !pods->is_dns &&
-        ha_syncer_passes_key(lint->design, pods->workload, "matchLabelKeys") &&
+        !ha_syncer_bars_label_keys(lint->design, pods->workload) &&
         lint->design->host.k8s_minor >= LABEL_KEYS_MINOR &&
         ha_lint_count(lint, list) == 0) {
         const char *selector = HA_LINT_TEXT(lint, "%s.labelSelector", path);

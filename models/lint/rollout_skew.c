@@ -82,10 +82,10 @@ static void check_constraint(struct ha_lint *lint, const struct ha_lint_pods *po
                 is_zone && is_fatal ? "in one zone" : "on one node",
                 is_fatal ? "then" : "during a drain");
     lint->finding[lint->n - 1].is_note = lint->n_dropped == 0 && !is_fatal;
-    if (ha_syncer_passes_key(lint->design, w, "matchLabelKeys")) {
-        ha_lint_fix_revisions(lint, pods, path);
-    } else {
+    if (ha_syncer_bars_label_keys(lint->design, w)) {
         fix_surge(lint, pods);
+    } else {
+        ha_lint_fix_revisions(lint, pods, path);
     }
 }
 

@@ -199,6 +199,18 @@ addressed_nodes() {
     done
 }
 
+@test "the chart's ResourceQuota counts only the pods in the vCluster's namespace" {
+    host host a,b,c 2
+    web 20
+    tenant
+    small=(--set 'policies.resourceQuota.enabled=true,policies.resourceQuota.quota.pods=10'
+        --set sync.toHost.namespaces.enabled=true --service web)
+    ends 2 "${inside[@]}" "${small[@]}" --set sync.toHost.namespaces.mappings.byName.shop=host-shop
+    err_has "the quota allows pods: 10"
+    ends 0 "${inside[@]}" "${small[@]}" --set sync.toHost.namespaces.mappings.byName.default=host-web \
+        --survive node
+}
+
 @test "a ratio in thousandths and a priority with an exponent are read" {
     web 2
     for row in 2:1500m 0:9000m; do
