@@ -170,6 +170,7 @@ static void make_patch(struct ha_lint *patch, const struct cli_lint_answer *answ
         }
     }
     ha_lint_follow(patch, request, answer->rules, config, ha_path_harm(&prices->path));
+    ha_fixes_demand_drains(patch, prices->path.wishes.survive.has_drain);
     ha_lint_fit_quota(patch, request);
     ha_fixes_check(patch, request);
 }

@@ -8,6 +8,7 @@
 #include "models/advice/patches/advice_patch.h"
 #include "models/advice/words/decision_summary.h"
 #include "models/lint/document_target.h"
+#include "models/lint/fix_risks.h"
 #include "models/text/printable.h"
 #include "models/text/source_line.h"
 
@@ -25,7 +26,10 @@ static int fix_untried(const struct cli_fix_flags *flags,
 
     int rc = ha_steps_replay(&all, &files, d->path.untried_rules, &lint, err);
 
-    rc = rc == 0 ? cli_fix_design(flags, outputs, lint, &d->patch.files, err) : rc;
+    if (rc == 0) {
+        ha_fixes_demand_drains(lint, d->path.wishes.survive.has_drain);
+        rc = cli_fix_design(flags, outputs, lint, &d->patch.files, err);
+    }
     ha_waypoints_release(&all);
     return rc;
 }

@@ -9,7 +9,8 @@
  *     that it does not know.
  *
  * Any other risk for which a fix waits until the user names it also gets a comment.
- * So does a shorter lease, which trades a rare restart for faster failovers.
+ * So does a shorter lease, which trades a rare restart for faster failovers, and a
+ * minDomains that makes a pod wait for its own node.
  *
  * A fix is judged by its settings, so a setting that the user types gets the comment
  * too.
@@ -52,6 +53,20 @@ static const char *of_lease(const struct ha_vcluster *vc, const char *setting)
                : NULL;
 }
 
+/* Does this setting ask for as many nodes as the workload has pods? */
+static const char *of_domains(const struct ha_design *design,
+                              const struct ha_lint_finding *f, const char *setting)
+{
+    const char *key = strstr(setting, ".minDomains=");
+
+    return key != NULL && f->rule == &ha_lint_rules[HA_LINT_shared_node] &&
+                   f->workload < design->n_workloads &&
+                   strtol(strchr(key, '=') + 1, NULL, 10) ==
+                       design->workload[f->workload]->replicas
+               ? "Risk: " HA_WAITING_RISK "."
+               : NULL;
+}
+
 void ha_fix_name_assumption(struct sim_arena *arena, const struct ha_design *design,
                             struct ha_lint_finding *f)
 {
@@ -69,7 +84,9 @@ void ha_fix_name_assumption(struct sim_arena *arena, const struct ha_design *des
         f->assumption_at = 0;
     }
     for (uint32_t k = 0; k < f->n_fixes && f->assumption == NULL; k++) {
-        f->assumption = of_lease(&design->vcluster, f->fix[k]);
+        const char *lease = of_lease(&design->vcluster, f->fix[k]);
+
+        f->assumption = lease != NULL ? lease : of_domains(design, f, f->fix[k]);
         f->assumption_at = k;
     }
 }

@@ -12,6 +12,8 @@
  *     zone label, and one small or full node limits the pods on all others. A
  *     preference is no substitute: it replaces the scheduler's default spread, and on
  *     nodes without zone labels nothing spreads the pods then;
+ *   - a rule that makes a pod wait for its own node, if it only helps against a node
+ *     failure during a drain, and --survive does not name that failure;
  *   - a required nodeAffinity on such nodes, whose labels are assumed too;
  *   - another selector of a Service. The old one may match labels that pods get while
  *     they run, such as a database's role, or pods that are not in the input;
@@ -180,6 +182,20 @@ static bool guards_needed_pods(struct sim_arena *arena, const struct ha_design *
            ha_lint_budget_of(&lint, &pods).n_pods == pods.workload->replicas;
 }
 
+bool ha_fix_is_for_drains(const struct ha_lint_finding *f)
+{
+    return f->cure != NULL && strcmp(f->cure, HA_CURE_FOR_DRAINS) == 0;
+}
+
+void ha_fixes_demand_drains(struct ha_lint *lint, bool is_demanded)
+{
+    for (uint32_t i = 0; is_demanded && i < lint->n; i++) {
+        if (ha_fix_is_for_drains(&lint->finding[i])) {
+            lint->finding[i].is_note = false;
+        }
+    }
+}
+
 /* Sets *hint to a sentence on what to type, if there is one. */
 static const char *of_fix(struct sim_arena *arena, const struct ha_design *running,
                           const struct ha_lint_finding *f, const char **hint)
@@ -212,6 +228,9 @@ static const char *of_fix(struct sim_arena *arena, const struct ha_design *runni
         for (uint32_t i = 0; why == NULL && i < running->n_workloads; i++) {
             why = of_workload(arena, running, running->workload[i], f->fix[k], hint);
         }
+    }
+    if (why == NULL && ha_fix_is_for_drains(f) && f->is_note) {
+        return HA_WAITING_RISK;
     }
     for (uint32_t k = 0; why == NULL && k < f->n_fixes; k++) {
         why = spreads_blindly(arena, running, f->fix[k]) ? ha_spread_risk : NULL;

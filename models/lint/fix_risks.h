@@ -8,6 +8,20 @@
 /* The risk of a hard spread over assumed nodes. It is recognised by its address. */
 extern const char ha_spread_risk[];
 
+/* The risk of a minDomains that gives each pod a node of its own, with none to spare. */
+#define HA_WAITING_RISK                                                                \
+    "while a node is down, its pod stays Pending, so rollouts and further drains may " \
+    "hang until that node is back"
+
+/* The name of such a fix, if it only helps against a node failure during a drain. Its
+ * finding is a note, and may follow another one of its rule. */
+#define HA_CURE_FOR_DRAINS "keep one pod of @ on each node"
+
+bool ha_fix_is_for_drains(const struct ha_lint_finding *f);
+
+/* Lets a patch have such fixes if the user demands that this failure is tolerated. */
+void ha_fixes_demand_drains(struct ha_lint *lint, bool is_demanded);
+
 /* Why applying a fix as it stands can lose or split data, or stop the service; NULL if
  * it cannot. It continues "because". `running` is the design of the user's files. */
 struct ha_hinted ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,

@@ -59,6 +59,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     const struct ha_seats seats =
         ha_seating_count(lint->seating, pods->workload, false);
     const bool is_spread = ha_lint_is_spread(pods, HA_LINT_ZONE_LABEL);
+    const bool is_note = is_apart_by_zones(pods, seats);
     const bool is_assumed = ha_lint_assumes_nodes(lint);
     const uint32_t most = pods->workload->most_replicas;
     const uint32_t n_needed = ha_lint_min_domains(pods, HA_LINT_NODE_LABEL);
@@ -72,7 +73,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     if (n < 2 || pods->scheduling == NULL || pods->is_dns || seats.n_nodes == 0 ||
         ha_lint_is_spread(pods, HA_LINT_NODE_LABEL) ||
         ha_lint_is_apart(pods, HA_LINT_ZONE_LABEL) ||
-        (is_apart_by_zones(pods, seats) && !gathers(pods, seats))) {
+        (is_note && !gathers(pods, seats))) {
         return;
     }
     if (!has_nodes && !is_assumed && !is_spread && seats.n_zones > 1) {
@@ -88,8 +89,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                            "different nodes",
                            pods->title),
         pods->quorum != NULL ? "several members" : "several replicas");
-    lint->finding[lint->n - 1].is_note =
-        lint->n_dropped == 0 && is_apart_by_zones(pods, seats);
+    lint->finding[lint->n - 1].is_note = lint->n_dropped == 0 && is_note;
     if (is_assumed && seats.n_nodes > 1) {
         ha_lint_fix_both_spreads(lint, pods, false);
     } else if (has_nodes) {
@@ -97,7 +97,9 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     } else if (seats.n_nodes > 1) {
         const char *path = ha_lint_fix_spread(lint, pods, HA_LINT_NODE_LABEL);
         const uint32_t enough = ha_lint_enough_domains(pods);
-        const uint32_t n_domains = n_needed == 0 && enough < n_nodes ? enough : n_nodes;
+        const bool is_for_drains = is_note && n_needed > 0;
+        const uint32_t n_domains =
+            !is_for_drains && enough < n_nodes ? enough : n_nodes;
 
         ha_lint_fix_min_domains(lint, pods, HA_LINT_NODE_LABEL, path, n_domains);
     }

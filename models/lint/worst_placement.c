@@ -28,6 +28,7 @@
 #include <string.h>
 
 #include "models/design/label_checks.h"
+#include "models/lint/fix_risks.h"
 #include "models/lint/misplaced_volumes.h"
 #include "models/lint/seating.h"
 #include "sim/check.h"
@@ -233,9 +234,8 @@ void ha_lint_fix_min_domains(struct ha_lint *lint, const struct ha_lint_pods *po
     if (n_wanted > 1 &&
         (keeps_zones || n_wanted < n || (w->replicas <= n && w->most_replicas <= n))) {
         ha_lint_fix(lint, "%s.minDomains=%u", path, n_wanted);
-        if (!is_zone(key) && n_wanted == n) {
-            ha_lint_remark(lint,
-                           "While a node is down or drained, its pod stays Pending.");
+        if (n_wanted > ha_lint_enough_domains(pods)) {
+            ha_lint_name_fix(lint, HA_CURE_FOR_DRAINS);
         }
     }
 }
@@ -287,7 +287,9 @@ void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
     if (skew > 1) {
         ha_lint_fix(lint, "%s.maxSkew=1", path);
     }
-    if (lacks_domains) {
+    /* What only a drain calls for is left to a note of its own. */
+    if (lacks_domains && (lint->finding[lint->n - 1].is_note ||
+                          n_domains <= ha_lint_enough_domains(pods))) {
         /* An operator's own constraint is in no file, so it is written out first. */
         if (ha_lint_written(lint, path) == NULL) {
             path = ha_lint_fix_spread(lint, pods, key);

@@ -19,6 +19,7 @@
 #include "models/advice/patches/advice_patch.h"
 #include "models/advice/words/decision_words.h"
 #include "models/advice/verdict.h"
+#include "models/lint/fix_risks.h"
 #include "models/lint/migration.h"
 #include "sim/check.h"
 
@@ -30,6 +31,7 @@ const char *ha_advice_diff(const struct ha_decision *d, const struct ha_step *st
     }
     struct ha_lint *lint = ha_edits_as_lint(step->edits, d->patch.lint->design, arena);
 
+    ha_fixes_demand_drains(lint, d->path.wishes.survive.has_drain);
     ha_fixes_check(lint, &d->patch.files);
     for (uint32_t i = 0; *risk == NULL && i < lint->n; i++) {
         *risk = lint->finding[i].withheld.why;
@@ -138,6 +140,7 @@ static void replay(struct ha_decision *d, struct ha_waypoint *at, struct ha_word
         }
     }
     patch->lint = ha_edits_as_lint(edits, at->files->lint.design, d->arena);
+    ha_fixes_demand_drains(patch->lint, d->path.wishes.survive.has_drain);
 }
 
 static void check(struct ha_advice_patch *patch)

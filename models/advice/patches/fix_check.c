@@ -133,10 +133,10 @@ int ha_fixes_load(const struct ha_lint *lint, struct ha_design_request r,
     return rc;
 }
 
-/* Are both findings of one rule, and about one workload or both about none? */
+/* Are both findings of one rule and kind, and about one workload or both about none? */
 static bool is_same(const struct ha_lint_finding *a, const struct ha_lint_finding *b)
 {
-    return a->rule == b->rule &&
+    return a->rule == b->rule && ha_fix_is_for_drains(a) == ha_fix_is_for_drains(b) &&
            (a->key != NULL && b->key != NULL ? strcmp(a->key, b->key) == 0
                                              : a->key == b->key);
 }

@@ -8,6 +8,7 @@
 #include "models/drills/outside_losses.h"
 #include "models/fleet/fleet_load.h"
 #include "models/advice/steps/path.h"
+#include "models/lint/fix_risks.h"
 #include "models/lint/finding_words.h"
 #include "models/lint/migration.h"
 #include "models/lint/misplaced_volumes.h"
@@ -98,8 +99,9 @@ struct ha_text ha_step_time(double gain_s)
 const char *ha_step_id(struct sim_arena *arena, const struct ha_lint *lint,
                        const struct ha_lint_finding *f)
 {
-    return sim_arena_printf(arena, "%s %s", f->rule->id,
-                            lint->design->workload[f->workload]->title);
+    return sim_arena_printf(arena, "%s %s%s", f->rule->id,
+                            lint->design->workload[f->workload]->title,
+                            ha_fix_is_for_drains(f) ? " in drains" : "");
 }
 
 static const char *count_pattern(struct ha_offers *o, const struct ha_workload *w,

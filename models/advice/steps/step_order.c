@@ -11,6 +11,7 @@
 #include <math.h>
 
 #include "models/advice/steps/path_internal.h"
+#include "models/lint/fix_risks.h"
 
 #define MOST_STEPS   128
 #define CLEARLY_MORE 1.2 /* gains that differ by less keep their order */
@@ -57,6 +58,11 @@ static void mark_needed(struct ha_path *p)
 
 static bool comes_before(const struct ha_step *step, const struct ha_step *other)
 {
+    if (step->finding != NULL && other->finding != NULL &&
+        ha_fix_is_for_drains(step->finding) &&
+        step->finding->rule == other->finding->rule) {
+        return false; /* It may tighten the constraint that the other step writes. */
+    }
     if (other->design != NULL || step->is_needed != other->is_needed) {
         return other->design == NULL && step->is_needed;
     }

@@ -210,7 +210,6 @@ ROWS
     refute grep topologySpreadConstraints "$t/a.yaml"
 }
 
-# Only as many pods as nodes wait for their node, so that they stay apart.
 @test "a spread over the nodes leaves the pods of a drained node a place" {
     while read -r n_nodes n_pods expected; do
         host few a "$n_nodes"
@@ -222,7 +221,7 @@ ROWS
         expect_code 0
     done <<'ROWS'
 4 10 minDomains: 2
-3 3 minDomains: 3
+3 3 minDomains: 2
 2 3
 ROWS
 }

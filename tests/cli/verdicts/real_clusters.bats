@@ -109,7 +109,26 @@ addressed_nodes() {
         ends 3 "$t/web.yaml" -f "$t/host.yaml" --survive drain
         nines run "$t/web.yaml" -f "$t/host.yaml" --survive drain --precision 30% --write
         grep -q 'minDomains: 3' "$t/web.yaml"
+        grep -q 'Risk: while a node is down' "$t/web.yaml"
         ends 0 "$t/web.yaml" -f "$t/host.yaml" --survive drain
+    done
+}
+
+@test "a rule that makes a pod wait for its node is not written unasked" {
+    nodes="topologySpreadConstraints: [{maxSkew: 2, topologyKey: kubernetes.io/hostname,
+        whenUnsatisfiable: DoNotSchedule, matchLabelKeys: [pod-template-hash], $own}]"
+    for row in a,b,c:1: a:3: "a:3:$nodes"; do
+        IFS=: read -r zones n_nodes _ <<<"$row"
+        host host "$zones" "$n_nodes"
+        web 3 "${row#*:*:}"
+        design=("$t/web.yaml" -f "$t/host.yaml")
+        nines lint "${design[@]}" --no-price --write
+        err_has "rollouts and further drains may hang"
+        grep -q 'maxSkew: 1' "$t/web.yaml"
+        refute grep 'minDomains: 3' "$t/web.yaml"
+        nines lint "${design[@]}" --no-price --write --step shared-node
+        grep -q 'minDomains: 3' "$t/web.yaml"
+        grep -q 'Risk: while a node is down' "$t/web.yaml"
     done
 }
 
