@@ -115,7 +115,7 @@ static void judge_headroom(struct ha_place *p)
     struct ha_standing *s = &p->headroom.reserves.standing;
 
     s->has_stops |= p->headroom.fleet != NULL && s->lack == HA_LACKS_NOTHING &&
-                    !ha_capacity_tolerates(&q, (struct ha_settings){0}, s->aim,
+                    !ha_capacity_tolerates(&q, (struct ha_settings){0}, s->aim, NULL,
                                            &p->headroom.fleet->arena);
 }
 

@@ -28,9 +28,10 @@ _Static_assert((int)HA_LOSS_OF_NODE == HA_RESERVE_NODE &&
 /* ---- drills ---- */
 
 /* Loads the one design of a request as `run` does, and asks for its verdict. */
-static struct ha_judgement judge(const struct ha_capacity_request *q,
-                                 struct ha_settings more, enum ha_reserve reserve,
-                                 struct sim_arena *arena)
+static struct ha_judgement judge_with(const struct ha_capacity_request *q,
+                                      struct ha_settings more, enum ha_reserve reserve,
+                                      struct ha_capacity_drilled *known,
+                                      struct sim_arena *arena)
 {
     const struct ha_requirements demand = {.survive.loss = reserve == HA_RESERVE_ZONE
                                                                ? HA_SURVIVES_ZONE
@@ -45,7 +46,9 @@ static struct ha_judgement judge(const struct ha_capacity_request *q,
     target->has_design = true;
     target->design.host.n_tenants = q->n_wanted[0];
 
-    const struct ha_case c = {.own.target = target, .stop = q->study->stop};
+    const struct ha_case c = {.own = {.target = target, .drilled = &known->own},
+                              .cautious.drilled = &known->cautious,
+                              .stop = q->study->stop};
 
     if (ha_fleet_load_host(&target->design, &ignored) == 0) {
         j = ha_judge_design(arena, &demand, &c);
@@ -54,17 +57,28 @@ static struct ha_judgement judge(const struct ha_capacity_request *q,
     return j;
 }
 
+static struct ha_judgement judge(const struct ha_capacity_request *q,
+                                 struct ha_settings more, enum ha_reserve reserve,
+                                 struct sim_arena *arena)
+{
+    return judge_with(q, more, reserve, &(struct ha_capacity_drilled){0}, arena);
+}
+
 bool ha_capacity_tolerates(const struct ha_capacity_request *q, struct ha_settings more,
-                           enum ha_reserve reserve, struct sim_arena *arena)
+                           enum ha_reserve reserve, struct ha_capacity_drilled *known,
+                           struct sim_arena *arena)
 {
     bool does = true;
 
     for (uint32_t k = 0; k < q->n_targets && does; k++) {
         const struct ha_capacity_request one = {
             1, &q->target[k], {q->n_wanted[k]}, .study = q->study};
+        struct ha_capacity_drilled fresh = {0};
 
-        does = q->is_plain || q->n_wanted[k] == 0 ||
-               judge(&one, more, reserve, arena).all == HA_SLO_MET;
+        does =
+            q->is_plain || q->n_wanted[k] == 0 ||
+            judge_with(&one, more, reserve, known != NULL ? &known[k] : &fresh, arena)
+                    .all == HA_SLO_MET;
     }
     return does;
 }
@@ -238,7 +252,7 @@ struct ha_capacity_cause ha_capacity_find_cause(const struct ha_target *target,
     /* One virtual cluster leaves most room for the fixes. But on empty nodes, it may
      * spread as it does not among the others. */
     const bool passes_alone =
-        ha_capacity_tolerates(&q.one, q.nodes, ha_capacity_top(c), &fleet->arena);
+        ha_capacity_tolerates(&q.one, q.nodes, ha_capacity_top(c), NULL, &fleet->arena);
 
     if (passes_alone && ha_capacity_advised(c)->n > 0) {
         q.one.n_wanted[0] = fleet->kind[k].n_wanted;

@@ -13,13 +13,21 @@
 #define HA_CAPACITY_DRILLS_H
 
 #include "models/capacity/capacity_search.h"
+#include "models/drills/tolerance.h"
+
+/* What the drills of one design have found, under both readings of its doubts. */
+struct ha_capacity_drilled {
+    struct ha_drilled own, cautious;
+};
 
 /* Returns true if the request's designs, with the extra settings `more`, stay up during
  * the failure that `reserve` is for. Returns false if a design cannot be loaded or
- * simulated, and true for a cluster without a design. */
+ * simulated, and true for a cluster without a design. The drills for a node failure
+ * include those for a zone outage. So a caller that asks about both passes the same
+ * `known`, with an entry for each design and zeros at first. It may be NULL. */
 bool ha_capacity_tolerates(const struct ha_capacity_request *request,
                            struct ha_settings more, enum ha_reserve reserve,
-                           struct sim_arena *arena);
+                           struct ha_capacity_drilled *known, struct sim_arena *arena);
 
 /* Returns the design's most serious lint finding about its pods, or NULL. That is only
  * a suspect; ha_capacity_find_cause tests whether it causes an outage. */

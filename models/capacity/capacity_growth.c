@@ -364,7 +364,7 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
      * too. */
     if (!ha_growth_is_around(g) && !g->point->today.has_stops) {
         g->point->today.has_stops =
-            !ha_capacity_tolerates(&end, (struct ha_settings){0}, top, arena);
+            !ha_capacity_tolerates(&end, (struct ha_settings){0}, top, NULL, arena);
     }
     for (int i = 0; i < HA_N_RESERVES && g->point[g->asked].needed[i].n > 0; i++) {
         g->aim = (enum ha_reserve)i;

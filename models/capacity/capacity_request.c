@@ -6,6 +6,7 @@
 
 #include "models/capacity/capacity_internal.h"
 #include "models/design/node_edit.h"
+#include "models/text/activity.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
 #include "models/text/shown_values.h"
@@ -66,6 +67,7 @@ int ha_capacity_place_as(struct ha_fleet *fleet, const struct ha_capacity_reques
     order.running = running;
     order.n_wanted = q->is_plain ? none : q->n_wanted;
     order.load_frac = q->is_plain ? q->n_wanted[0] / 100.0 : 1;
+    ha_activity(0, 0, "placing the pods on %u nodes", q->target->design.host.n_nodes);
     return ha_fleet_place_order(fleet, order, err);
 }
 

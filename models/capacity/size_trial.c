@@ -219,8 +219,8 @@ bool ha_trial_is_tolerant(struct ha_size_trial *t, enum ha_reserve reserve)
     for (int i = HA_RESERVE_NODE; i <= (int)reserve; i++) {
         if (!t->is_drilled[i]) {
             t->is_drilled[i] = true;
-            t->is_tolerant[i] = ha_capacity_tolerates(s->request, t->settings,
-                                                      (enum ha_reserve)i, s->arena);
+            t->is_tolerant[i] = ha_capacity_tolerates(
+                s->request, t->settings, (enum ha_reserve)i, t->drilled, s->arena);
         }
         if (!t->is_tolerant[i]) {
             return false;

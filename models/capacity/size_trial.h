@@ -4,6 +4,7 @@
 #ifndef HA_SIZE_TRIAL_H
 #define HA_SIZE_TRIAL_H
 
+#include "models/capacity/capacity_drills.h"
 #include "models/capacity/capacity_search.h"
 
 /* What a size must pass. The search makes these choices, and hands them down. */
@@ -40,6 +41,7 @@ struct ha_size_trial {
     const char *pending;                  /* see ha_pending_workload */
     const char *waiting;                  /* as in ha_nodes_needed */
     bool is_drilled[HA_N_RESERVES], is_tolerant[HA_N_RESERVES];
+    struct ha_capacity_drilled drilled[HA_MOST_FLEET_DESIGNS];
     uint32_t n_nodes;
     struct ha_pool_use *pool; /* NULL if the host was refused */
     double usd_month;
