@@ -8,7 +8,7 @@
 /* The risk of a hard spread over assumed nodes. It is recognised by its address. */
 extern const char ha_spread_risk[];
 
-/* The risk of a minDomains that gives each pod a node of its own, with none to spare. */
+/* The risk of a minDomains that gives each pod its own node, with none to spare. */
 #define HA_WAITING_RISK                                                                \
     "while a node is down, its pod stays Pending, so rollouts and further drains may " \
     "hang until that node is back"
