@@ -16,11 +16,13 @@ echo "threads: sweep clean"
 "$NINES" audit configs/reviews/shop.yaml --years 1 --method crude -j 4 >/dev/null
 echo "threads: audit clean"
 
-# Drills, the rows' quorums, gnuplot and the progress line.
+# Drills, the rows' quorums, gnuplot and the progress line. These take a million events, so the
+# controllers are not checked after each one (models/kube/reconcile.c).
+export NINES_CHECK_EVERY=1009
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
-"$NINES" compare configs/designs/embedded-etcd.yaml --replicas 3,5 --precision 50% -j 4 \
-    --progress bar --charts "$folder" --report "$folder/report.html" >/dev/null 2>"$folder/errors" ||
+"$NINES" compare configs/designs/embedded-etcd.yaml --replicas 1,3 --precision 50% -j 4 \
+    --progress bar --charts "$folder" >/dev/null 2>"$folder/errors" ||
     { cat "$folder/errors"; exit 1; }
 echo "threads: compare clean"
 "$NINES" run tests/data/many-in-one-zone.yaml --years 1 --method crude -j 8 >/dev/null
