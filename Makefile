@@ -36,8 +36,9 @@ OPT_release := -O2 -g1
 HOT_DIRS    := sim models/infra models/kube models/workloads models/vcluster \
                models/regions
 OPT_HOT_release := -O3
-# Code that only words, prints or asserts runs briefly, so it is compiled quickly instead.
-COLD_DIRS   := cli/commands cli/views plots models/advice/words tests/unit tests/contract
+# Code that reads, decides, words or asserts runs briefly, so it is compiled quickly instead.
+COLD_DIRS   := cli plots tests/unit tests/contract $(addprefix models/,advice analysis \
+               audit capacity design drills inputs lint readers variants)
 OPT_COLD_release := -Og
 OPT_debug   := -O0 -g3 -DSIM_DEBUG
 # With sanitizers, -Og compiles in half the time of -O1. For a few short runs, -O0 pays.
