@@ -270,9 +270,10 @@ static void set_title(struct ha_capacity_decision *d, struct sim_arena *arena)
     } else if (has_lines && !words->is_good && !ha_capacity_is_short(d->deciding)) {
         const bool has_room = ha_capacity_order(row->c)->n <= s->n_nodes;
 
-        d->title = TEXT("%s, %s room for %s", words->lead,
-                        has_room ? "although there is" : "and short of",
-                        ha_tenants_words(arena, s, row->c->n_tenants));
+        d->title =
+            TEXT("%s, %s room for %s", ha_capacity_words(arena, d->deciding, "").lead,
+                 has_room ? "although there is" : "and short of",
+                 ha_tenants_words(arena, s, row->c->n_tenants));
         d->subtitle = sentence;
     } else if (is_cheaper_move(d)) {
         d->title = TEXT("%s: %s %s, instead of %s", words->lead, need_words(arena, d),

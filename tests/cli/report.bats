@@ -122,7 +122,7 @@ no_leftovers() {
 }
 
 @test "too few nodes lead the page, with the figures of fleet" {
-    fleet=(configs/designs/guide-corrected.yaml --workload "cpu=2,memory=4Gi" --tenants 6..7)
+    fleet=(configs/designs/guide-corrected.yaml --workload "cpu=2,memory=4Gi" --tenants 7..8)
     nines fleet "${fleet[@]}" --years 1 -o json
     nodes=$(jq '.sizes[1].nodes_needed.zone_loss' <<<"$out")
     nines report "${fleet[@]}" --years 1 --reproducible -O "$BATS_TEST_TMPDIR/n.html" \

@@ -73,7 +73,7 @@ def check_headroom(page, headroom, passes):
         assert math.isclose(float(bar["width"]), px * amount, rel_tol=0.01, abs_tol=0.2), bar
     assert (states[0]["after_failure"] >= headroom["requested"]) == passes, headroom
     assert states[-1]["after_failure"] >= headroom["requested"], headroom
-    unit = 2**30 if headroom["resource"] == "memory" else 1
+    unit = 2**30 if headroom["resource"] in ("memory", "ephemeral_storage") else 1
     check_figures(words(page.title, page.body),
                   [amount / unit for amount in [*amounts, headroom["requested"]]],
                   [[state["nodes"], state["zones"]] for state in states])

@@ -101,6 +101,6 @@ EOF
     file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b, c], usage: 22%, nodePools: [
         {name: user, count: 3, capacity: {cpu: 8, memory: 32Gi}},
         {name: system, count: 1, capacity: {cpu: 4, memory: 16Gi}}]}'
-    deck '.headroom.pool == "user"' "$tmp/host.yaml"
+    deck '.headroom | .pool == null and .today.nodes == 12' "$tmp/host.yaml"
     refute grep -F "would wait for their node" "$tmp/headroom.svg"
 }
