@@ -93,11 +93,12 @@ static bool gains(struct ha_path *path, struct ha_waypoint *from,
     return ha_step_gains(&trial, HA_SMALL_FRAC);
 }
 
-/* Can the fix lose data or stop the service? A hard spread over assumed nodes is safe
- * on most clusters, so it does not count. */
-static bool is_risky(struct ha_path *path, const struct ha_step *fix)
+/* Can the fix lose data or stop the service of this design? A hard spread over assumed
+ * nodes is safe on most clusters, so it does not count. */
+static bool is_risky(struct ha_path *path, const struct ha_waypoint *at,
+                     const struct ha_step *fix)
 {
-    const struct ha_design *running = &path->start->variant.target->design;
+    const struct ha_design *running = &at->variant.target->design;
 
     for (uint32_t i = 0; i < (fix->n_parts > 0 ? fix->n_parts : 1); i++) {
         const struct ha_lint_finding *f =
@@ -134,7 +135,8 @@ bool ha_fix_is_minor(struct ha_path *path, struct ha_waypoint *at,
 {
     const bool migrates = ha_step_migration(&path->all->arena, path, fix) != NULL;
 
-    if (!migrates && !is_risky(path, fix)) {
+    /* An earlier step may have ended the risk, as volumes end that of a rollout. */
+    if (!migrates && !(is_risky(path, path->start, fix) && is_risky(path, at, fix))) {
         return false;
     }
     if (is_known_minor(path, at, fix)) {

@@ -77,23 +77,69 @@ static bool is_migration(struct list *f, const struct ha_advice_patch *patch,
     return ha_new_store_of(patch->lint->design, fix) != NULL;
 }
 
-/* Names the withheld fixes that have this risk, and whose migration does not tell of
- * it. Returns NULL if there is none. */
-static const char *risky_words(struct list *f, const struct ha_advice_patch *patch,
-                               const char *why)
+/* Returns the design that the steps before this fix lead to. That is NULL if the fix is
+ * in the first step, or in none. */
+static const struct ha_design *design_before(const struct ha_path *path,
+                                             const struct ha_lint_finding *fix)
+{
+    for (const struct ha_step *step = path->first; step != NULL; step = step->next) {
+        for (uint32_t i = 0; ha_step_is_advised(step) && i < step->edits.n; i++) {
+            const struct ha_lint_finding *own = &step->edits.finding[i];
+
+            if (own->n_fixes > 0 && fix->n_fixes > 0 &&
+                strcmp(own->fix[0], fix->fix[0]) == 0) {
+                return step != path->first && step->from != NULL
+                           ? step->from->lint.design
+                           : NULL;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* --fix judges each fix by today's files, because it may leave out the earlier steps.
+ * The reader takes the steps in their order, and a rollout loses no data once the pods
+ * have volumes. Returns the withheld fixes with the risks that remain then, except
+ * those whose migration tells of it. */
+static struct ha_edits risks_in_order(struct list *f, const struct ha_decision *d)
+{
+    struct ha_lint_finding *left =
+        sim_arena_calloc(f->arena, d->patch.risky.n + 1, sizeof(*left));
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < d->patch.risky.n; i++) {
+        struct ha_lint_finding fix = d->patch.risky.finding[i];
+        const struct ha_design *before = design_before(&d->path, &fix);
+
+        if (before != NULL && fix.withheld.kind == HA_WITHHELD_RISK &&
+            ha_fix_risk(f->arena, d->patch.lint->design, &fix).text != NULL) {
+            const struct ha_hinted why = ha_fix_risk(f->arena, before, &fix);
+
+            fix.withheld.why = why.text;
+            fix.withheld.plain = why.plain;
+        }
+        if (fix.withheld.why != NULL &&
+            !is_migration(f, &d->patch, &d->patch.risky.finding[i])) {
+            left[n++] = fix;
+        }
+    }
+    return (struct ha_edits){n, left};
+}
+
+/* Names the withheld fixes that have this risk. */
+static const char *risky_words(struct list *f, struct ha_edits risky, const char *why)
 {
     struct ha_words names = {.n = 0};
     const char *text = NULL;
 
-    for (uint32_t i = 0; i < patch->risky.n; i++) {
-        const struct ha_lint_finding *fix = &patch->risky.finding[i];
+    for (uint32_t i = 0; i < risky.n; i++) {
+        const struct ha_lint_finding *fix = &risky.finding[i];
         const char *cure = fix->cure != NULL ? fix->cure : fix->rule->cure;
         const char *name = cure != NULL && fix->title != NULL
                                ? ha_step_name(f->arena, cure, fix->title)
                                : "switch to the recommended design";
 
-        if (strcmp(fix->withheld.why, why) == 0 && !is_migration(f, patch, fix) &&
-            !ha_words_have(names, name)) {
+        if (strcmp(fix->withheld.why, why) == 0 && !ha_words_have(names, name)) {
             ha_words_add(&names, f->arena, name);
             text = text != NULL ? TEXT("%s, or to %s", text, name) : name;
         }
@@ -105,13 +151,13 @@ static const char *risky_words(struct list *f, const struct ha_advice_patch *pat
  * only the details and the patch tell of it. */
 static void add_risks(struct list *f, const struct ha_decision *d)
 {
-    const struct ha_edits left = d->patch.risky;
+    const struct ha_edits left = risks_in_order(f, d);
 
     for (uint32_t i = 0; i < left.n; i++) {
         const char *why = left.finding[i].withheld.why;
-        const char *steps = risky_words(f, &d->patch, why);
+        const char *steps = risky_words(f, left, why);
 
-        if (steps != NULL && why != ha_spread_risk) {
+        if (why != ha_spread_risk) {
             add(f, HA_LABEL_WARNING,
                 (struct ha_hinted){TEXT("It is risky to %s, because %s.", steps, why),
                                    TEXT("It is risky to %s, because %s.", steps,

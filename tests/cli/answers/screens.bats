@@ -209,6 +209,18 @@ END
     [ "$(note Warning | grep -o 'because it replaces' | wc -l)" = 1 ]
 }
 
+@test "two steps with the same risk share one warning" {
+    echo 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}},
+      statefulSet: {highAvailability: {replicas: 3}, persistence: {volumeClaim: {enabled: false}},
+      scheduling: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
+        [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: vcluster}}}]}},
+        topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname,
+          whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: vcluster}}}]}}}' | file lost.yaml
+    nines run "$BATS_TEST_TMPDIR/lost.yaml" --slo 99 --survive zone --precision 20%
+    note Warning | grep "It is risky to spread the control plane over the zones, or to shorten the control plane's lease, because"
+    [ "$(note Warning | grep -o 'because it replaces' | wc -l)" = 1 ]
+}
+
 @test "only a recommended site has a warning of its price, and the assumptions name the host" {
     nines compare configs/designs/kubeadm-3-nodes-1-zone.yaml --vary zones=1,3 --years 2 --method crude --survive node
     [[ $out == *'+ sites'* && $(notes) != *'is not included'* ]]

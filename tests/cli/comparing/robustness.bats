@@ -49,6 +49,19 @@ host() {
     nines run kv.yaml -f host.yaml --precision 20% --export json=answer.json
     jq -e '.advice | [.steps[] | select(.state == "advised").rule] == ["temporary-data", "shared-zone"]
         and (.summary.rows[] | select(.recommended).if_a_zone_fails.down_share) == 0' answer.json
+    refute out_has "It is risky" # The pods have volumes by then.
+    nines run kv.yaml -f host.yaml --precision 20% --fix
+    refute out_has topologySpreadConstraints # A plain --fix adds no volumes.
+}
+
+# Without the probe, a rollout would take the quorum of five members about once a year.
+@test "a fix whose risk the volumes end is given to every size" {
+    host a,b 4 0%
+    sed -i -e '/^---/,$d' -e 's/, readinessProbe: .*/, ports: [{containerPort: 2379}]}]}}}}/' \
+        -e 's/podManagementPolicy: Parallel, //' kv.yaml
+    nines compare kv.yaml -f host.yaml --replicas 3,5 --precision 20% --export json=answer.json
+    jq -e '[.fixed[].fixes | index("temporary-data") < index("no-readiness-probe")] == [true, true]' answer.json
+    refute out_has "It is risky"
 }
 
 @test "a risky step that changes no verdict and no figure is not recommended" {
