@@ -10,6 +10,7 @@
 #define HEAD_LINES   3
 #define LEAST_HEAD   9  /* A heading of this width needs no second line. */
 #define WRAPPED_NAME 26 /* A longer name wraps before a column gives way. */
+#define MOST_EXCESS  3  /* characters of a cell beyond its sample */
 
 static const enum cli_role role_of[] = {
     [HA_TONE_PLAIN] = CLI_PLAIN, [HA_TONE_FINE] = CLI_GOOD, [HA_TONE_FAULT] = CLI_BAD};
@@ -51,6 +52,17 @@ static const char *name_of(const struct cli_advice_screen *s,
                     r->is_current ? " (current)" : "");
 }
 
+/* An estimate is as wide as its column's sample, so that the seed chooses no column.
+ * The names make up for a small excess, but a large one would cut them off. */
+static int width_of(const struct ha_table_column *c, const char *text)
+{
+    const int width = ha_text_width(text);
+
+    return c->sample != NULL && width <= ha_text_width(c->sample) + MOST_EXCESS
+               ? ha_text_width(c->sample)
+               : width;
+}
+
 static struct ha_table_layout fit(const struct cli_advice_screen *s)
 {
     const struct ha_summary *summary = s->decision->summary;
@@ -72,8 +84,7 @@ static struct ha_table_layout fit(const struct cli_advice_screen *s)
             for (uint32_t i = 0; i < summary->n; i++) {
                 const char *text = summary->row[i].cell[k].text[form];
 
-                width =
-                    fmax(width, ha_text_width(c->sample != NULL ? c->sample : text));
+                width = fmax(width, width_of(c, text));
             }
             space.width[k][form] = width + CLI_SCREEN_GAP;
         }
