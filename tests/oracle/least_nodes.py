@@ -105,7 +105,8 @@ def question(seed):
     """Returns today's load, the new type, and the load that the new nodes must hold."""
     r = random.Random(seed)
     kind = ["m5.xlarge", "m5.4xlarge", "m5.2xlarge"][seed % 3]
-    sizes = load(r, r.randint(*{"m5.xlarge": (50, 110), "m5.4xlarge": (130, 220)}.get(kind, (50, 100))))
+    n_pods = {"m5.xlarge": (50, 110), "m5.4xlarge": (130, 220), "m5.2xlarge": (50, 100)}[kind]
+    sizes = load(r, r.randint(*n_pods))
     return sizes, kind, 2 * sizes if kind == "m5.2xlarge" else sizes
 
 
@@ -186,7 +187,7 @@ def check(nines, path):
         least, order = min(n for n in holds if holds[n]), order_of(nines, case["seed"])
         is_right = holds.get(order, False) and order <= least + 3
         n_right += is_right
-        print(f"seed {case['seed']}: nines orders {order}, {least} hold", "" if is_right else "WRONG")
+        print(f"seed {case['seed']}: {order} ordered, {least} hold", "" if is_right else "WRONG")
     assert len(cases) >= 10 and n_right >= 0.9 * len(cases), f"{n_right} of {len(cases)} are right"
 
 
