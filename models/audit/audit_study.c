@@ -34,6 +34,7 @@ static int play_losses(const struct ha_target *target, const struct sim_study *s
     request.stop = study->stop;
     request.watch_s = HA_ODDS_WATCH_S;
     request.outage_watch_s = 0;
+    request.only_odds = true;
 
     int rc = ha_survival_study(target, &request, &found, err);
 
@@ -64,6 +65,7 @@ static int play_drain(const struct ha_target *target, const struct sim_study *st
     request.stop = study->stop;
     request.watch_s = HA_ODDS_WATCH_S;
     request.outage_watch_s = 0;
+    request.only_odds = true;
     request.ends_at_down = true;
 
     const int rc = ha_survival_study(target, &request, &found, err);

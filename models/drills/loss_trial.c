@@ -48,7 +48,7 @@
 static const enum ha_fm history[HA_HISTORY_STEPS] = {
     HA_FM_NODE_DRAIN, HA_FM_ROLLOUT, HA_FM_HARDWARE_LOSS, HA_FM_ROLLOUT};
 
-static struct ha_kube view_of(const struct ha_trial *t)
+struct ha_kube ha_trial_view(const struct ha_trial *t)
 {
     return ha_kube_view_const(&t->drill->plan->kube, sim_script_run(t->script));
 }
@@ -117,7 +117,7 @@ static bool is_listed(const uint32_t *list, uint32_t n, uint32_t node)
 
 static uint32_t count_left(const struct ha_trial *t, const struct ha_batch *b)
 {
-    const struct ha_kube k = view_of(t);
+    const struct ha_kube k = ha_trial_view(t);
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < b->n; i++) {
@@ -130,7 +130,7 @@ static uint32_t count_left(const struct ha_trial *t, const struct ha_batch *b)
 static void await_evictions(struct ha_trial *t, const struct ha_batch *b,
                             uint32_t n_left)
 {
-    const struct ha_kube k = view_of(t);
+    const struct ha_kube k = ha_trial_view(t);
     const double began_s = now_s(t);
 
     for (uint32_t s = 1; s <= EVICTION_WAIT_S && count_left(t, b) > n_left; s++) {
@@ -149,7 +149,7 @@ static void await_evictions(struct ha_trial *t, const struct ha_batch *b,
  * of them, as far as their budgets allow. */
 static void evict_together(struct ha_trial *t, const struct ha_batch *b)
 {
-    const struct ha_kube k = view_of(t);
+    const struct ha_kube k = ha_trial_view(t);
     const double began_s = now_s(t);
     bool has_begun = false;
 
@@ -182,7 +182,7 @@ static void drain(struct ha_trial *t, const struct ha_batch *b)
 /* Returns the node of the pod whose turn it is with this seed, or NO_NODE. */
 static uint32_t node_in_turn(const struct ha_trial *t)
 {
-    const struct ha_kube k = view_of(t);
+    const struct ha_kube k = ha_trial_view(t);
     const struct ha_kube_workload *load =
         &k.plan->workload[t->seed % k.plan->n_workloads];
     uint64_t turn =
@@ -201,7 +201,7 @@ static uint32_t node_in_turn(const struct ha_trial *t)
  * stay in their zone while they can. The host's servers are drained one at a time. */
 static uint32_t draw_node(const struct ha_trial *t, const struct ha_batch *b)
 {
-    const struct ha_kube k = view_of(t);
+    const struct ha_kube k = ha_trial_view(t);
     const uint8_t *zone = k.infra.plan->node_zone;
     const bool stays = ha_fingerprint_bytes(&t->seed, sizeof(t->seed)) >> 63 != 0;
     unsigned servers = 0;
@@ -244,7 +244,7 @@ static void drain_batch(struct ha_trial *t, uint32_t first)
  * the repair, so only a healthy cluster counts. */
 static bool play_step(struct ha_trial *t, enum ha_fm order, uint32_t node)
 {
-    const struct ha_kube k = view_of(t);
+    const struct ha_kube k = ha_trial_view(t);
 
     if (order == HA_FM_NODE_DRAIN) {
         drain_batch(t, node);
@@ -418,7 +418,7 @@ static uint32_t add_once(uint32_t *list, uint32_t n, uint32_t node)
 struct ha_loss_outcome ha_trial_lose_any_node(const struct ha_trial *start)
 {
     const struct ha_drill *drill = start->drill;
-    const struct ha_kube k = view_of(start);
+    const struct ha_kube k = ha_trial_view(start);
     const struct ha_world world = ha_world_view(&k);
     const struct ha_worst_losses counted = ha_worst_losses_of(&k, HA_LOSE_NODE);
     struct ha_loss_outcome worst = start->outcome;
@@ -447,7 +447,7 @@ struct ha_loss_outcome ha_trial_lose_any_node(const struct ha_trial *start)
 static void crash_other(const struct ha_trial *t, uint32_t workload, uint32_t node,
                         struct ha_loss_outcome *worst)
 {
-    const struct ha_kube k = view_of(t);
+    const struct ha_kube k = ha_trial_view(t);
     uint32_t most = ha_count_pods_on(&k, node, workload);
     uint32_t fullest = node;
 
@@ -510,7 +510,7 @@ static void lose_pair(const struct ha_trial *start, uint32_t w,
 
 void ha_trial_lose_in_drain(const struct ha_trial *start, struct ha_loss_outcome *worst)
 {
-    const struct ha_kube k = view_of(start);
+    const struct ha_kube k = ha_trial_view(start);
     const struct ha_worst_losses counted =
         ha_worst_losses_of(&k, HA_LOSE_NODE_IN_DRAIN);
 

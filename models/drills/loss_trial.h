@@ -54,6 +54,9 @@ struct ha_trial ha_trial_begin(const struct ha_drill *drill,
                                const struct ha_survival_request *request, uint64_t seed,
                                uint32_t age);
 
+/* Returns the trial's cluster. The view is valid until the next step. */
+struct ha_kube ha_trial_view(const struct ha_trial *t);
+
 /* Plays the next step of the history. This may replace the trial's script. */
 void ha_trial_advance(struct ha_trial *t);
 

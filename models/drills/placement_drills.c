@@ -9,12 +9,18 @@
  * bears on later placements, which a thread may have begun without knowing of it. The
  * merge then drops such a placement, or plays it again. So the result is that of one
  * thread.
+ *
+ * A verdict asks only whether the service goes down. The rules may prove that it keeps
+ * enough pods (assured_losses.c), but only drills can time a failover. So the first
+ * placements are always played. If all their failovers are brief, a later placement
+ * that the rules assure is installed, and counts as up without a history or a drill.
  */
 #include "models/drills/placement_drills.h"
 
 #include <math.h>
 #include <stdatomic.h>
 
+#include "models/drills/assured_losses.h"
 #include "models/text/activity.h"
 #include "models/workloads/service_gates.h"
 #include "sim/check.h"
@@ -23,6 +29,9 @@
 
 #define MANY_PODS     30 /* of one workload */
 #define FEW_HISTORIES 4
+#define ALWAYS_PLAYED 12 /* placements, or one for each workload if that is more */
+/* Even two such failovers in a row are no stop. */
+#define BRIEF_S (HA_STOP_S / 2)
 
 /* The drill of one loss in one state of a placement. */
 struct drilled {
@@ -33,6 +42,7 @@ struct drilled {
 /* What happened on one placement. */
 struct record {
     uint32_t n_steps; /* of its history */
+    bool is_whole;    /* True if no step has left a pod out of work. */
     uint32_t n_drilled;
     struct drilled *drilled; /* has room for all losses after all steps */
 };
@@ -41,6 +51,8 @@ struct crew {
     const struct ha_loss_study *s;
     struct record *record; /* by place */
     atomic_bool was_down;  /* the judged service, in a placement that is merged */
+    bool needs_drills;     /* True if a merged placement speaks against counting. */
+    bool may_count;        /* It is set while no thread runs. */
 };
 
 /* ---- one placement ---- */
@@ -90,8 +102,7 @@ struct ha_loss_outcome ha_loss_study_play(const struct ha_loss_study *s,
 static unsigned find_worse_kinds(const struct ha_loss_study *s,
                                  const struct ha_trial *t, struct ha_harms seen[3])
 {
-    const struct ha_kube k =
-        ha_kube_view_const(&s->drill.plan->kube, sim_script_run(t->script));
+    const struct ha_kube k = ha_trial_view(t);
     unsigned kinds = ha_harms_grow(&seen[0], &k, HA_LOSE_ZONES) ? HA_LOSE_ZONES : 0;
 
     if (s->request->losses != HA_LOSE_ZONES) {
@@ -140,8 +151,17 @@ static void play_placement(void *context, unsigned worker, uint64_t placement,
     (void)worker;
     record->n_steps = count_steps(crew, placement);
     record->n_drilled = 0;
-    while (t.age < record->n_steps) {
+    record->is_whole = true;
+
+    struct ha_kube state = ha_trial_view(&t);
+    const bool is_assured =
+        crew->may_count &&
+        ha_losses_are_assured(&state, s->request->service, s->request->losses);
+
+    while (!is_assured && t.age < record->n_steps) {
         ha_trial_advance(&t);
+        state = ha_trial_view(&t);
+        record->is_whole &= ha_placement_is_whole(&state);
 
         const unsigned kinds = find_worse_kinds(s, &t, seen);
         struct ha_loss_outcome any_node = t.outcome;
@@ -251,6 +271,8 @@ static void merge_placement(void *context, uint64_t placement, unsigned place)
         const bool is_down = d->outcome.down_s[s->request->service] > 0;
 
         merge_drill(s, placement, d);
+        crew->needs_drills |=
+            is_down || d->outcome.downtime_s[s->request->service] > BRIEF_S;
         if (is_down) {
             crew->was_down = true;
         }
@@ -260,6 +282,7 @@ static void merge_placement(void *context, uint64_t placement, unsigned place)
         }
     }
     SIM_CHECK(s->out->n_placements == placement);
+    crew->needs_drills |= !record->is_whole;
     s->out->n_placements++;
     s->out->n_exposed += is_exposed;
     report(s);
@@ -276,6 +299,8 @@ static bool must_end(void *context)
 void ha_placements_drill(const struct ha_loss_study *s)
 {
     const uint32_t n = s->request->n_placements;
+    const uint32_t n_first =
+        (uint32_t)fmin(fmax(ALWAYS_PLAYED, s->drill.plan->kube.n_workloads), n);
     const unsigned jobs = (unsigned)fmin(sim_threads_granted(), n);
     const unsigned places = sim_threads_places(jobs);
     const size_t most_drilled = (size_t)HA_HISTORY_STEPS * s->out->n_losses;
@@ -288,7 +313,11 @@ void ha_placements_drill(const struct ha_loss_study *s)
         crew.record[i].drilled = drilled + i * most_drilled;
     }
     report(s);
-    sim_threads_run(&work, jobs, 0, n);
+    sim_threads_run(&work, jobs, 0, n_first);
+    crew.may_count = s->request->only_odds && !crew.needs_drills;
+    if (n_first < n && !must_end(&crew)) {
+        sim_threads_run(&work, jobs, n_first, n);
+    }
     sim_free(crew.record);
     sim_free(drilled);
 }

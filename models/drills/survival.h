@@ -52,6 +52,9 @@ struct ha_survival_request {
      * down. This is enough for a verdict: the result then only says whether n_down is
      * 0. */
     bool ends_at_down;
+    /* Set this if only n_down and n_stops of the judged service are read. A placement
+     * that the rules prove safe may then be counted without a drill. */
+    bool only_odds;
     /* If true, the placements have no history, so the pods stay where they were
      * first scheduled. */
     bool skips_history;

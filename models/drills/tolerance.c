@@ -38,6 +38,7 @@ uint32_t ha_placements_down(const struct ha_target *target, const char *service,
     request.service = index_of(target, service);
     request.watch_s = HA_ODDS_WATCH_S;
     request.outage_watch_s = 0;
+    request.only_odds = true;
     if (ha_survival_study(target, &request, &survival, &ignored) != 0) {
         return UINT32_MAX;
     }
