@@ -30,7 +30,7 @@ static bool is_outdone(const struct ha_estimates *e, const struct ha_candidate *
 }
 
 /* Where two totals leave a difference vague, it is measured like a step, unless the
- * table is going to show neither of them. */
+ * table is not going to show them both. */
 static void sharpen(struct ha_estimates *e, struct ha_difference *d)
 {
     const struct ha_candidate *before = &e->design[d->a];
@@ -38,7 +38,7 @@ static void sharpen(struct ha_estimates *e, struct ha_difference *d)
     const double year_s = before->written.answer.result.year_s;
     const double level_s = service_of(before)->unavailability.value * year_s;
     const struct sim_estimate rough_s = ha_scaled(d->found.difference, year_s);
-    const bool is_aside = is_outdone(e, before) && is_outdone(e, after);
+    const bool is_aside = is_outdone(e, before) || is_outdone(e, after);
 
     if (e->all->is_direct || !(level_s > 0) || before->root->lint.design == NULL ||
         (d->is_sure && is_aside) ||
