@@ -29,6 +29,7 @@ struct sim_paired_goal {
     double most_events; /* of both models, for all but the first round */
     bool is_first_look; /* only a first round, and a short one */
     double negligible;  /* it also ends when the whole interval is within this of 0 */
+    double slack;       /* and when it is within so many times both bounds; or 0 */
 };
 
 /* Fills other minus base, and returns the events that this call has simulated. Of the

@@ -255,6 +255,7 @@ void ha_compare(const struct ha_finding *a, const struct ha_finding *b,
 
 #define OF_ITSELF   0.1  /* a difference is sharp within this part of itself, */
 #define OF_TOTAL    0.01 /* or this part of the downtime */
+#define STEP_SLACK  2.0  /* A step's gain may instead be within so many times both. */
 #define MOST_EVENTS 3e5  /* beyond the first round */
 
 static int side_of(const struct ha_runner *runner, struct ha_variant *variant,
@@ -297,6 +298,7 @@ int ha_difference_measure(struct ha_runner *runner, struct ha_variant *before,
         .most_events = wish.is_short ? 0 : length * MOST_EVENTS,
         .is_first_look = wish.is_screening,
         .negligible = wish.enough_s / a.model->year_s,
+        .slack = wish.is_step ? STEP_SLACK : 0,
     };
 
     ha_activity(0, 0, "comparing %s with a variant", before->target->name);

@@ -17,7 +17,10 @@ struct ha_difference_wish {
     double total_s;      /* downtime a year of the design as written: the scale */
     bool is_screening;   /* only the first, cheap round: enough to rank candidates */
     bool is_short;       /* one round, twice as long as that */
-    int length;          /* times the usual events, for a sharper goal; 0 is 1 */
+    /* Set this for the gain of a step. One of about a tenth of the downtime costs most
+     * to measure, and is clearly worth taking, so it may be less sharp. */
+    bool is_step;
+    int length;      /* times the usual events, for a sharper goal; 0 is 1 */
     double enough_s; /* a smaller difference decides nothing, and need not be sharp */
     enum ha_stake stake; /* for the budget of the runner's policy */
 };

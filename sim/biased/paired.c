@@ -225,7 +225,10 @@ static bool want_more(struct pair *p)
 
 static bool is_sharp(const struct pair *p, struct sim_paired_goal goal)
 {
-    return p->half_width <= fmax(goal.relative * fabs(p->difference), goal.absolute) ||
+    const double relative = goal.relative * fabs(p->difference);
+
+    return p->half_width <= fmax(relative, goal.absolute) ||
+           p->half_width <= goal.slack * fmin(relative, goal.absolute) ||
            fabs(p->difference) + p->half_width < goal.negligible;
 }
 

@@ -139,7 +139,8 @@ static struct walk walk_path(struct walks *w, const char *service, uint64_t seed
     walk.run_cpu_s += cpu_s();
     walk.steps_cpu_s = -cpu_s();
     for (uint32_t i = 0; i < w->n_steps; i++) {
-        const struct ha_difference_wish wish = {.total_s = 60 * walk.first.value};
+        const struct ha_difference_wish wish = {.total_s = 60 * walk.first.value,
+                                                .is_step = true};
         struct sim_comparison found = {.is_paired = false};
 
         (void)ha_difference_measure(&runner, &w->variant[i + 1], &w->variant[i], wish,

@@ -86,6 +86,7 @@ static struct sim_estimate measure(struct ha_waypoints *all, struct ha_waypoint 
         .total_s = total_s,
         .is_screening = sharpness == HA_SCREENING,
         .is_short = sharpness == HA_SECOND_LOOK,
+        .is_step = true,
         .enough_s = may_be_small ? NOT_LARGE * total_s : 0,
         .stake = sharpness == HA_FOR_FIGURE ? HA_STAKE_FIGURE : HA_STAKE_CHOICE};
     struct sim_comparison found = {.is_paired = false};

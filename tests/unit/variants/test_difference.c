@@ -64,6 +64,32 @@ Test(difference, a_gain_is_sharp_and_agrees_with_two_runs)
     ha_variant_release(&two);
 }
 
+/* Separate runs put this gain at 6.6 minutes (docs/reference/validation.md), which is
+ * a tenth of the downtime. */
+Test(difference, a_step_that_saves_a_tenth_is_measured_to_a_fifth_of_itself)
+{
+    static const char *const selector =
+        "controlPlane.backingStore.etcd.deploy.statefulSet.scheduling."
+        "topologySpreadConstraints[0].labelSelector.matchLabels.app=vcluster-etcd";
+    const struct ha_difference_wish wish = {.total_s = 4096, .is_step = true};
+    struct ha_runner runner = ha_runner_default();
+    struct ha_variant faulty = variant_of(guide, NULL);
+    struct ha_variant fixed = variant_of(guide, &selector);
+    struct sim_comparison found;
+    struct sim_err err;
+
+    cr_assert_eq(ha_difference_measure(&runner, &fixed, &faulty, wish, &found, &err),
+                 0);
+
+    const struct sim_estimate d = found.difference;
+
+    cr_expect(d.low < 6.6 * MINUTE && 6.6 * MINUTE < d.high);
+    cr_expect_gt(d.high - d.value, 0.12 * d.value);
+    cr_expect_lt(d.high - d.value, 0.21 * d.value);
+    ha_variant_release(&faulty);
+    ha_variant_release(&fixed);
+}
+
 static double width_within(struct ha_event_budget *budget, enum ha_stake stake,
                            struct ha_variant *pair)
 {
