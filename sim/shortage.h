@@ -25,6 +25,9 @@ struct sim_margin {
     bool is_guarded;
     /* A rate below this one need not be resolved. It may be 0. */
     double least_per_year;
+    /* True if the model has nothing but the parts that the margin counts. Its histories
+     * then need a third of the events. */
+    bool is_alone;
 };
 
 struct sim_shortages {
@@ -34,7 +37,7 @@ struct sim_shortages {
     uint64_t n_events;
 };
 
-/* Takes 200,000 to 800,000 events, and aims at one significant digit. Of the
+/* Takes 100,000 to 800,000 events, and aims at one significant digit. Of the
  * study, only the seed, the jobs, the confidence and the stop flag are read. */
 struct sim_shortages sim_shortages_of(const struct sim_model *model,
                                       const struct sim_margin *margin,

@@ -10,6 +10,7 @@
 #include <math.h>
 
 #include "models/analysis/cause_ranking.h"
+#include "models/analysis/quorum_alone.h"
 #include "models/design/reading_words.h"
 #include "models/design/service_needs.h"
 #include "models/design/sites.h"
@@ -104,28 +105,59 @@ struct ha_common_outages ha_common_outages_of(const struct ha_design *design)
         ha_catalog_rate_per_year(c, HA_PARAM_REGION_NET_INCIDENT_RATE)};
 }
 
+static struct ha_model_options without_common_causes(void)
+{
+    struct ha_model_options options = {.causes_off = 0};
+
+    for (int fm = 0; fm < HA_N_FMS; fm++) {
+        options.causes_off |= (uint64_t)ha_cause_is_common(ha_fm_row[fm].title) << fm;
+    }
+    return options;
+}
+
+static struct sim_margin margin_of(const struct sim_model *model, uint32_t program,
+                                   struct sim_arena *arena)
+{
+    struct voters *voters = sim_arena_alloc(arena, sizeof(*voters));
+
+    voters->plan = model->plan;
+    voters->quorum = &voters->plan->program[program];
+    return (struct sim_margin){voters, count_spare, blame,
+                               is_guarded(voters->plan->design, voters),
+                               .least_per_year = 1 / HA_MOST_QUORUM_YEARS};
+}
+
 bool ha_quorum_model(const struct ha_finding *f, struct sim_arena *arena,
                      struct sim_model *model, struct sim_margin *margin)
 {
     const struct ha_target *target = f->target;
     const struct ha_program *quorum = ha_quorum_of(f).program;
-    struct ha_model_options options = {.causes_off = 0};
-    struct voters *voters = sim_arena_alloc(arena, sizeof(*voters));
+    const struct ha_model_options options = without_common_causes();
     struct sim_err ignored;
 
-    for (int fm = 0; fm < HA_N_FMS; fm++) {
-        options.causes_off |= (uint64_t)ha_cause_is_common(ha_fm_row[fm].title) << fm;
-    }
     if (quorum == NULL || quorum->is_file || target->regions != NULL ||
         ha_vcluster_model(&target->design, &options, arena, model, &ignored) != 0) {
         return false;
     }
-    voters->plan = model->plan;
-    voters->quorum = &voters->plan->program[quorum - target->design.program];
-    *margin = (struct sim_margin){voters, count_spare, blame,
-                                  is_guarded(&target->design, voters),
-                                  1 / HA_MOST_QUORUM_YEARS};
+    *margin = margin_of(model, (uint32_t)(quorum - target->design.program), arena);
     return true;
+}
+
+/* Puts a model of the quorum alone in place of the whole one, if that is as good. */
+static void leave_out_others(const struct ha_program *quorum, struct sim_arena *arena,
+                             struct sim_model *model, struct sim_margin *margin)
+{
+    const struct ha_design *design = ha_quorum_alone(model->plan, quorum, arena);
+    const struct ha_model_options options = without_common_causes();
+    struct sim_model alone;
+    struct sim_err ignored;
+
+    if (margin->is_guarded && design != NULL &&
+        ha_workload_model(design, &options, NULL, arena, &alone, &ignored) == 0) {
+        *model = alone;
+        *margin = margin_of(model, 0, arena);
+        margin->is_alone = true;
+    }
 }
 
 struct sim_shortages ha_quorum_losses(const struct ha_finding *f,
@@ -138,6 +170,7 @@ struct sim_shortages ha_quorum_losses(const struct ha_finding *f,
 
     sim_arena_init(&arena);
     if (ha_quorum_model(f, &arena, &model, &margin)) {
+        leave_out_others(ha_quorum_of(f).program, &arena, &model, &margin);
         losses = sim_shortages_of(&model, &margin, study);
     }
     sim_arena_clear(&arena);

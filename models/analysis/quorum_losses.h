@@ -39,8 +39,9 @@ struct ha_common_outages ha_common_outages_of(const struct ha_design *design);
 bool ha_quorum_model(const struct ha_finding *f, struct sim_arena *arena,
                      struct sim_model *model, struct sim_margin *margin);
 
-/* Estimates the losses in that model. Their cause is one of the target's model. Without
- * such a model, their rate is not known. */
+/* Estimates the losses in that model, or in one of the quorum alone (quorum_alone.h).
+ * Their cause is one of the target's model. Without such a model, their rate is not
+ * known. */
 struct sim_shortages ha_quorum_losses(const struct ha_finding *f,
                                       const struct sim_study *study);
 

@@ -28,6 +28,7 @@
 #define MOST_HISTORIES  96
 #define MAIN_EVENTS     3500.0 /* of one history */
 #define BRANCH_EVENTS   4000.0
+#define ALONE_FRAC      0.35  /* of both, for a model that has only the counted parts */
 #define LEAST_YEARS     0.125 /* of one history */
 #define MOST_YEARS      8.0
 #define WARMUP_FRAC     0.25 /* of the measured time */
@@ -46,6 +47,7 @@ struct estimator {
     double all_s;             /* the measured time of `all` */
     struct sim_series counts; /* of the histories after the pilots */
     uint64_t n_played;
+    double main_events, branch_events; /* the aim for one history */
 };
 
 static void list_slots(struct sim_branch_plan *plan)
@@ -92,7 +94,7 @@ static double shares_of(const struct estimator *e, uint32_t stage, uint32_t kind
 static void tune(struct estimator *e)
 {
     const double n_events =
-        BRANCH_EVENTS / (1 + fmin(e->all.n_shortages, PLAIN_SHORTAGES));
+        e->branch_events / (1 + fmin(e->all.n_shortages, PLAIN_SHORTAGES));
     double all_shares = 0;
 
     for (uint32_t i = 0; i < SIM_STAGES * SIM_KINDS; i++) {
@@ -204,7 +206,7 @@ static bool is_done(const struct estimator *e)
     const struct sim_estimate rate = rate_of(e);
 
     return e->all.main_events + e->all.branch_events >
-               MOST_HISTORIES * (MAIN_EVENTS + BRANCH_EVENTS) ||
+               MOST_HISTORIES * (e->main_events + e->branch_events) ||
            e->counts.n >= MOST_HISTORIES || rate.high < GOOD_SPAN * rate.low ||
            rate.high < e->plan.margin->least_per_year;
 }
@@ -238,13 +240,15 @@ struct sim_shortages sim_shortages_of(const struct sim_model *model,
     struct sim_shortages out = {.cause = SIM_NO_CAUSE};
 
     e->study = study;
+    e->main_events = MAIN_EVENTS * (margin->is_alone ? ALONE_FRAC : 1);
+    e->branch_events = BRANCH_EVENTS * (margin->is_alone ? ALONE_FRAC : 1);
     e->plan = (struct sim_branch_plan){model, margin, study->seed,
                                        .length_s = LEAST_YEARS * model->year_s,
-                                       .usual_events = 2 * BRANCH_EVENTS};
+                                       .usual_events = 2 * e->branch_events};
     list_slots(&e->plan);
     for (int round = 0; round < PILOT_ROUNDS && !should_stop(e); round++) {
         play_round(e, PILOT_HISTORIES);
-        e->plan.length_s = fmin(fmax(e->all_s * MAIN_EVENTS / e->all.main_events,
+        e->plan.length_s = fmin(fmax(e->all_s * e->main_events / e->all.main_events,
                                      LEAST_YEARS * model->year_s),
                                 MOST_YEARS * model->year_s);
     }

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The estimator of sim/shortage.h has short histories, forced failures and weights. The
- * reference has none of these: it counts the losses in plain histories of ten years,
- * after a year of warm-up. That takes ten CPU minutes, so its counts are recorded.
+ * The estimator has short histories, forced failures and weights, and may leave out the
+ * other workloads. The reference counts the losses in plain histories of the whole
+ * design, for ten years after a year of warm-up. That takes ten CPU minutes, so its
+ * counts are recorded.
  *
  * Each design is judged by itself, for the coverage of its intervals and for the bias
  * of its mean. A plain count of a hundred is known only to a tenth, so the bias of all
@@ -128,7 +129,8 @@ static void estimate(void *context, unsigned worker, uint64_t item, unsigned pla
     (void)place;
     study.seed = FIRST_SEED + item;
     study.jobs = 1;
-    s->found[item] = sim_shortages_of(&s->model, &s->margin, &study);
+    s->found[item] =
+        ha_quorum_losses(&(struct ha_finding){.target = &s->target}, &study);
 }
 
 static bool is_biased(struct soak_bias bias, double most)
