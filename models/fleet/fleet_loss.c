@@ -441,7 +441,10 @@ enum ha_sched_resource ha_fleet_scarcest(const struct ha_fleet_loss *loss)
     int most = 0;
 
     for (int k = 1; k < HA_SCHED_N_RESOURCES; k++) {
-        most = loss->needed_frac[k] > loss->needed_frac[most] ? k : most;
+        if (k != HA_SCHED_OF_STORAGE &&
+            loss->needed_frac[k] > loss->needed_frac[most]) {
+            most = k;
+        }
     }
     return (enum ha_sched_resource)most;
 }

@@ -58,7 +58,8 @@ struct ha_fleet_loss ha_fleet_lose_in_drain(struct ha_fleet *fleet, const bool *
 /* The same for the nodes whose zone has this name, which must outlive the result. */
 struct ha_fleet_loss ha_fleet_lose_zone(struct ha_fleet *fleet, const char *zone);
 
-/* The resource of which the remaining nodes need the largest share. */
+/* The resource of which the remaining nodes need the largest share, apart from
+ * ephemeral storage. */
 enum ha_sched_resource ha_fleet_scarcest(const struct ha_fleet_loss *loss);
 
 /* ---- reserves (reserves.c) ---- */
