@@ -226,12 +226,15 @@ static uint32_t draw_node(const struct ha_trial *t, const struct ha_batch *b)
     return drawn;
 }
 
+/* A control plane on its own machines has only servers, which take turns too. */
 static void drain_batch(struct ha_trial *t, uint32_t first)
 {
+    const uint32_t most = t->drill->target.design.host.is_dedicated
+                              ? 1
+                              : t->drill->plan->kube.drain_batch;
     struct ha_batch b = {.n = 0};
 
-    for (uint32_t node = first;
-         node != NO_NODE && b.n < t->drill->plan->kube.drain_batch;
+    for (uint32_t node = first; node != NO_NODE && b.n < most;
          node = draw_node(t, &b)) {
         b.node[b.n++] = node;
     }

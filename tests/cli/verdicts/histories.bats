@@ -196,3 +196,10 @@ gathers() {
         [[ $code = [34] ]]
     done
 }
+
+@test "a control plane's own machines are drained one at a time, whatever the concurrency" {
+    file k3s.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, nodes: 5, distribution: k3s,
+  zones: [a, b, c], etcd: {placement: stacked, members: 5}, loadBalancer: {kind: cloud}}'
+    nines run "$BATS_TEST_TMPDIR/k3s.yaml" --set host.drain.concurrency=3 --survive zone --years 1
+    expect_code 0
+}
