@@ -21,9 +21,11 @@ import tempfile
 sys.dont_write_bytecode = True
 import first_comparisons  # noqa: E402
 
+NINES = os.environ.get("NINES", "build/nines")
 DEMO = ["compare", "configs/designs/guide.yaml", "--replicas", "3,5,7", "--slo", "99.95"]
 TEXTBOOK = ["compare", "configs/designs/guide-corrected.yaml", "--replicas", "3,5,7"]
-DEMO_TURNS = 5  # Four rows rest on the demo's time, and one run of it can be off by a third.
+HOSTS = ["only-nodes-fail", "only-node-crashes"]
+TURNS = 5  # One run can be off by a third, so a row about one command takes a median.
 LIMIT = 1.3  # the noise, as in rows.sh
 Cost = collections.namedtuple("Cost", "cpu_s mb answer")
 
@@ -38,7 +40,7 @@ def measure(program, arguments):
 
 
 def compare(release, title, arguments):
-    own = measure(os.environ.get("NINES", "build/nines"), arguments)
+    own = measure(NINES, arguments)
     old = measure(release, arguments)
     note = "" if own.answer == old.answer else f"  DIFFERS: {own.answer}, was {old.answer}"
     print(f"{title:60} {own.cpu_s:8.1f} {old.cpu_s:8.1f} {own.mb:6}{note}", flush=True)
@@ -49,13 +51,22 @@ def median_s(costs):
     return statistics.median(cost.cpu_s for cost in costs)
 
 
+def take_turn(release):
+    """Runs the demo in both programs, and then the textbook on each host."""
+    costs = list(compare(release, "the demo", DEMO))
+    for host in HOSTS:
+        costs.append(measure(NINES, [*TEXTBOOK, "-f", f"configs/hosts/{host}.yaml"]))
+        print(f"{host:60} {costs[-1].cpu_s:8.1f}", flush=True)
+    return costs
+
+
 def main():
     os.chdir(pathlib.Path(__file__).parents[2])
     release = subprocess.check_output("tests/bench/release.sh", text=True).strip()
     numbers = [int(word) for word in sys.argv[1:]] or range(first_comparisons.COUNT)
     print(f"{'First comparisons':60} {'CPU s':>8} {'release':>8} {'MB':>6}")
-    turns = [compare(release, "the demo", DEMO) for _ in range(DEMO_TURNS)]
-    demo, old_demo = (statistics.median_low(costs) for costs in zip(*turns))
+    turns = [take_turn(release) for _ in range(TURNS)]
+    demo, old_demo, *textbooks = (statistics.median_low(costs) for costs in zip(*turns))
     with tempfile.TemporaryDirectory() as folder:
         cases = [first_comparisons.generate(n, pathlib.Path(folder)) for n in numbers]
         own, old = zip(*(compare(release, *case) for case in cases))
@@ -65,9 +76,7 @@ def main():
         ("the worst, against the demo", max(c.cpu_s for c in own) / demo.cpu_s, 5),
         ("memory, against the release", max(c.mb for c in own) / max(c.mb for c in old), 1.1),
     ]
-    for host in ("only-nodes-fail", "only-node-crashes"):
-        cost = measure(os.environ.get("NINES", "build/nines"),
-                       [*TEXTBOOK, "-f", f"configs/hosts/{host}.yaml"])
+    for host, cost in zip(HOSTS, textbooks):
         rows.append((f"{host}, against the demo", cost.cpu_s / demo.cpu_s, 3))
     rows.append(("the demo's memory in MB", demo.mb, 100))
     for title, ratio, limit in rows:
