@@ -124,8 +124,7 @@ static void note_pods(const struct ha_loss_study *s, const struct ha_trial *star
                       struct ha_placement *shown)
 {
     const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
-    const struct ha_kube k =
-        ha_kube_view_const(&s->drill.plan->kube, sim_script_run(start->script));
+    const struct ha_kube k = ha_trial_view(start);
 
     shown->pod = sim_arena_calloc(&s->out->arena, k.plan->n_pods, sizeof(*shown->pod));
     for (uint32_t pod = 0; pod < k.plan->n_pods; pod++) {
