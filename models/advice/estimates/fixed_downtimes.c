@@ -232,6 +232,14 @@ static const struct ha_variant *study_alone(struct ha_estimates *e,
     return answer != NULL ? answer : ha_candidate_run(d);
 }
 
+/* Gives `d` the figure of a design that differs from it only by noise, as far as its own
+ * interval allows. */
+static void share_figure(struct ha_candidate *d, const struct ha_candidate *from)
+{
+    d->downtime_s.value =
+        fmin(fmax(from->downtime_s.value, d->downtime_s.low), d->downtime_s.high);
+}
+
 /* The difference to a similar design is surer than a total, unless its pair has run out
  * of events. */
 static void find_downtime(struct ha_estimates *e, struct ha_candidate *d)
@@ -248,8 +256,7 @@ static void find_downtime(struct ha_estimates *e, struct ha_candidate *d)
         keep_sharpest(e, d);
         /* A sharper interval must not bring back the noise that the gain has lost. */
         if (gain_s.is_known && gain_s.value == 0) {
-            d->downtime_s.value = fmin(fmax(near->downtime_s.value, d->downtime_s.low),
-                                       d->downtime_s.high);
+            share_figure(d, near);
         }
     }
     if (near != NULL && d->downtime_s.is_known && d->downtime_s.low > 0 &&
@@ -293,11 +300,13 @@ void ha_estimates_fix(struct ha_estimates *e)
 }
 
 /* The path reaches its downtime by subtraction, with all the noise of its start, so the
- * row may know better. */
+ * row may know better. If only the figure of the chosen design is new, the rows that
+ * shared the old one follow it. */
 void ha_estimates_end_path(struct ha_estimates *e, uint32_t chosen)
 {
     struct ha_candidate *d = &e->design[chosen];
     const bool has_moved = d->best == NULL || d->best->twin != e->path.here->twin;
+    const double old_s = d->downtime_s.value;
 
     if (chosen != e->start_design &&
         ha_half_width(d->downtime_s) < ha_half_width(e->path.level_s)) {
@@ -319,5 +328,10 @@ void ha_estimates_end_path(struct ha_estimates *e, uint32_t chosen)
     keep_sharpest(e, d);
     if (d->downtime_s.value != e->path.level_s.value) {
         ha_path_settle(&e->path, d->downtime_s);
+    }
+    for (uint32_t i = 0; i < e->n_designs && !has_moved; i++) {
+        if (i != chosen && e->design[i].downtime_s.value == old_s) {
+            share_figure(&e->design[i], d);
+        }
     }
 }

@@ -12,6 +12,13 @@ load ../application_helpers
         and .[1].drain_outage_risk == .[0].drain_outage_risk'
 }
 
+# With this seed, the small fixes of the chosen design seem to save 17 s a year.
+@test "sizes that differ only by noise keep one downtime when the chosen one's is revised" {
+    nines compare configs/designs/guide.yaml --replicas 3,5,7 --seed 4 -o json
+    is '.advice.summary.rows[1:] | length == 3
+        and (map(.downtime_min_per_year.estimate) | unique | length == 1)'
+}
+
 @test "a recommended design that raises an outage risk says so" {
     nines compare "$zk" --set StatefulSet/zk.spec.replicas=5 --replicas 3,5 --survive none
     expect_code 0
