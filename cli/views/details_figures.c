@@ -192,8 +192,7 @@ static void add_outcomes(struct cli_document *doc, const struct cli_details *det
         bool is_known = false;
 
         for (uint32_t i = 0; i < rows->n; i++) {
-            is_known |= rows->row[i]->row->outcomes.of[k].is_known &&
-                        !rows->row[i]->row->outcomes.of[k].is_assumed;
+            is_known |= ha_figure_counts(&rows->row[i]->row->outcomes.of[k]);
         }
         if (is_known) {
             add_column(

@@ -144,7 +144,7 @@ const char *ha_settling_words(struct sim_arena *arena, const struct ha_guess *gu
 }
 
 const char *ha_assumption_words(struct sim_arena *arena, const struct ha_design *design,
-                                const char *other)
+                                const char *lead, const char *other)
 {
     const char *figure = "";
 
@@ -155,18 +155,16 @@ const char *ha_assumption_words(struct sim_arena *arena, const struct ha_design 
                                   ha_other_reading_words(arena, design), other);
     }
     if (design->guess->command != NULL && design->n_guesses == 1) {
-        return sim_arena_printf(arena, "It is assumed that the control plane %s.",
+        return sim_arena_printf(arena, "%s is assumed that the control plane %s.", lead,
                                 design->guess->taken_words);
     }
     return sim_arena_printf(
-        arena, "It is assumed %s.%s",
+        arena, "%s is assumed %s.%s", lead,
         reading_words(arena, design->guess, design->n_guesses, false, "that "), figure);
 }
 
-const char *ha_guess_words(struct sim_arena *arena, const struct ha_design *design,
-                           const char *other)
+const char *ha_way_to_settle(struct sim_arena *arena, const struct ha_design *design)
 {
-    const char *assumption = ha_assumption_words(arena, design, other);
     const char *limit = "";
 
     for (uint32_t i = 0; i < design->n_guesses; i++) {
@@ -175,11 +173,18 @@ const char *ha_guess_words(struct sim_arena *arena, const struct ha_design *desi
         }
     }
     if (design->guess->command != NULL) {
-        return sim_arena_printf(arena, "%s Add --set %s once this command passes: %s",
-                                assumption, design->guess->taken,
-                                design->guess->command);
+        return sim_arena_printf(arena, "Add --set %s once this command passes: %s",
+                                design->guess->taken, design->guess->command);
     }
-    return sim_arena_printf(
-        arena, "%s To settle it, add %s to the command.%s", assumption,
-        ha_settling_words(arena, design->guess, design->n_guesses), limit);
+    return sim_arena_printf(arena, "To settle it, add %s to the command.%s",
+                            ha_settling_words(arena, design->guess, design->n_guesses),
+                            limit);
+}
+
+const char *ha_guess_words(struct sim_arena *arena, const struct ha_design *design,
+                           const char *other)
+{
+    return sim_arena_printf(arena, "%s %s",
+                            ha_assumption_words(arena, design, "It", other),
+                            ha_way_to_settle(arena, design));
 }

@@ -22,9 +22,11 @@ bool ha_doubts_are_unbounded(const struct ha_design *design);
 const char *ha_guess_words(struct sim_arena *arena, const struct ha_design *design,
                            const char *other);
 
-/* The same without the way to settle the doubts. */
+/* Their two halves: what is assumed, with `lead` in the place of "It", and how to
+ * settle it. */
 const char *ha_assumption_words(struct sim_arena *arena, const struct ha_design *design,
-                                const char *other);
+                                const char *lead, const char *other);
+const char *ha_way_to_settle(struct sim_arena *arena, const struct ha_design *design);
 
 /* Continues "if": "ledger needs a majority". */
 const char *ha_other_reading_words(struct sim_arena *arena,

@@ -32,6 +32,16 @@ static const char *requirement_flags(const struct ha_decision *d)
                : flags;
 }
 
+static struct ha_hinted doubt_words(const struct ha_decision *d,
+                                    const struct ha_design *design, const char *lead,
+                                    const char *other)
+{
+    const char *plain = ha_assumption_words(d->arena, design, lead, other);
+
+    return (struct ha_hinted){
+        ha_join(d->arena, plain, ha_way_to_settle(d->arena, design)), plain};
+}
+
 /* Says how the table answers an open question, and how to settle it. */
 static struct ha_hinted question_words(const struct ha_decision *d)
 {
@@ -47,12 +57,7 @@ static struct ha_hinted question_words(const struct ha_decision *d)
         }
     }
     design.guess = guess;
-
-    const char *lead = "The table depends on the answer.";
-
-    return (struct ha_hinted){
-        ha_join(d->arena, lead, ha_guess_words(d->arena, &design, NULL)),
-        ha_join(d->arena, lead, ha_assumption_words(d->arena, &design, NULL))};
+    return doubt_words(d, &design, "The table depends on the answer. It", NULL);
 }
 
 /* The design as written gives the exit code, so its doubts come first. A doubt that
@@ -96,10 +101,11 @@ struct ha_hinted ha_doubt_sentence(const struct ha_decision *d)
             other = NULL; /* The table may not show this row. */
         }
     }
-    return (struct ha_hinted){
-        sim_arena_printf(d->arena, "%s%s%s", lead,
-                         ha_guess_words(d->arena, own, other) + strlen("It"),
-                         own->guess->command != NULL ? requirement_flags(d) : ""),
-        sim_arena_printf(d->arena, "%s%s", lead,
-                         ha_assumption_words(d->arena, own, other) + strlen("It"))};
+    struct ha_hinted words = doubt_words(d, own, lead, other);
+
+    if (own->guess->command != NULL) {
+        words.text =
+            sim_arena_printf(d->arena, "%s%s", words.text, requirement_flags(d));
+    }
+    return words;
 }

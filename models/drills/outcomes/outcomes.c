@@ -24,9 +24,14 @@ const struct ha_outcome_row ha_outcome_rows[HA_N_OUTCOMES] = {
 
 /* ---- comparing ---- */
 
+bool ha_figure_counts(const struct ha_figure *figure)
+{
+    return figure->is_known && !figure->is_assumed;
+}
+
 bool ha_outcome_is_better(const struct ha_figure *a, const struct ha_figure *b)
 {
-    return a->is_known && b->is_known && !a->is_assumed && !b->is_assumed &&
+    return ha_figure_counts(a) && ha_figure_counts(b) &&
            a->high_s + LEAST_S < b->low_s &&
            a->typical_s < (1 - CLEAR_FRAC) * b->typical_s;
 }
@@ -102,7 +107,7 @@ struct ha_text ha_outcome_text(const struct ha_outcomes *outcomes,
 
     if (isinf(o->typical_s)) {
         snprintf(text.s, sizeof(text.s), "%s", ha_outcome_rows[kind].endless);
-    } else if (o->is_known && !o->is_assumed) {
+    } else if (ha_figure_counts(o)) {
         text = ha_pause_text(o->typical_s);
     }
     return text;

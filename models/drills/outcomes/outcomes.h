@@ -75,6 +75,9 @@ struct ha_outcomes {
     struct ha_figure of[HA_N_OUTCOMES];
 };
 
+/* May people see this figure, and may it decide between designs? */
+bool ha_figure_counts(const struct ha_figure *figure);
+
 /* Is the first figure less than the second, beyond noise and by enough to matter? */
 bool ha_outcome_is_better(const struct ha_figure *a, const struct ha_figure *b);
 

@@ -363,6 +363,11 @@ void ha_app_read_scaling(struct ha_app *app, struct ha_app_part *part)
 
 /* ---- members ---- */
 
+static bool is_digits(const char *text)
+{
+    return text[strspn(text, "0123456789")] == '\0';
+}
+
 /* The number that the product's setting gives, or that of the pods which the settings
  * name if it is a list. 0 if nothing is known, as when a script makes the list. */
 static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_part *part)
@@ -375,7 +380,7 @@ static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_par
     if (value == NULL || name == NULL) {
         return 0;
     }
-    if (value[strspn(value, "0123456789")] == '\0') {
+    if (is_digits(value)) {
         return strlen(value) <= 2 ? (uint32_t)strtoul(value, NULL, 10) : 0;
     }
     if (strchr(value, ',') == NULL && ha_has_any(value, "localhost|127.0.0.1")) {
@@ -468,7 +473,7 @@ static void find_missing_members(struct ha_app *app, struct ha_app_part *part)
     if (!has_list && strcmp(told, "quorum") != 0) {
         return;
     }
-    const bool is_number = has_list && list[strspn(list, "0123456789")] == '\0';
+    const bool is_number = has_list && is_digits(list);
     const uint32_t n =
         is_number ? counted_members(arena, part) : listed_members(arena, part, list);
     const uint32_t n_pods =
