@@ -20,6 +20,8 @@ struct sim_paired_side {
     const struct sim_model *model;
     uint32_t service;
     struct sim_samples **samples; /* of this model; *samples is NULL at first */
+    /* True if the start of a history settles what a wide failure does to the service. */
+    bool is_settled_at_start;
 };
 
 /* The comparison ends when its half-width is within one of the two bounds. */

@@ -7,6 +7,7 @@
 #include "models/analysis/alike_starts.h"
 
 #include "models/analysis/loss_count.h"
+#include "models/workloads/workload_events.h"
 #include "models/workloads/workload_world.h"
 #include "sim/memory.h"
 #include "sim/script.h"
@@ -60,4 +61,23 @@ bool ha_starts_are_alike(const struct sim_model *model, uint32_t service)
         }
     }
     return true;
+}
+
+bool ha_start_settles_zones(const struct sim_model *model, uint32_t service)
+{
+    if (model->fire != ha_world_fire) {
+        return false;
+    }
+    const struct ha_world_plan *plan = model->plan;
+    uint64_t moving = 0;
+
+    for (uint32_t i = 0; i < plan->design->n_programs; i++) {
+        const struct ha_workload *w = plan->design->program[i].workload;
+
+        /* The gates do not know that some pods need the API of their own cluster. */
+        if (!ha_pods_keep_zones(plan, w->index) || w->needs_api) {
+            moving |= UINT64_C(1) << i;
+        }
+    }
+    return (ha_gates_without(plan->gates, HA_NEED_PROGRAM, moving) >> service & 1) == 0;
 }

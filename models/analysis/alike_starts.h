@@ -10,4 +10,7 @@
  * design. The answer needs no seed. */
 bool ha_starts_are_alike(const struct sim_model *model, uint32_t service);
 
+/* Does the service need only pods that stay for good in the zones where they start? */
+bool ha_start_settles_zones(const struct sim_model *model, uint32_t service);
+
 #endif

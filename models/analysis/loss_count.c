@@ -91,6 +91,16 @@ static uint32_t find_down(const struct ha_pod_map *map, struct ha_census *census
     return ha_gates_count(map->gates, map->design, 0, census).all_down;
 }
 
+/* A volume that exists already may reach several zones, whatever its class. */
+bool ha_pods_keep_zones(const struct ha_world_plan *plan, uint32_t workload)
+{
+    const struct ha_kube_workload *load = &plan->kube.workload[workload];
+
+    return (load->is_tied && !load->is_daemonset) ||
+           (load->is_statefulset && load->has_volume && load->is_zonal &&
+            plan->design->workload[workload]->bound == NULL);
+}
+
 uint32_t ha_pod_map_down(const struct ha_pod_map *map)
 {
     struct ha_census census = map->census;

@@ -80,6 +80,9 @@ struct ha_pod_map ha_pod_map_of(const struct ha_kube *k, uint32_t lost_node);
 /* Returns the services, as bits, that have too few pods before any loss. */
 uint32_t ha_pod_map_down(const struct ha_pod_map *map);
 
+/* Do the pods of a workload stay for good in their zones? */
+bool ha_pods_keep_zones(const struct ha_world_plan *plan, uint32_t workload);
+
 /* Calls `note` with each loss of one kind. */
 void ha_count_losses(const struct ha_pod_map *map, enum ha_loss_kind kind,
                      void (*note)(void *context, const struct ha_counted_loss *loss),

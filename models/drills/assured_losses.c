@@ -57,12 +57,7 @@ static uint32_t most_lost(const struct ha_pod_map *map, uint32_t w,
     if (n_nodes > 0) {
         return n_nodes * (is_static ? on_node : rules.most_on_node);
     }
-    /* A volume that exists already may reach several zones, whatever its class. */
-    if (is_static || (load->is_statefulset && load->has_volume && load->is_zonal &&
-                      map->design->workload[w]->bound == NULL)) {
-        return in_zone;
-    }
-    return rules.most_in_zone;
+    return ha_pods_keep_zones(map->plan, w) ? in_zone : rules.most_in_zone;
 }
 
 static bool stays_up(const struct ha_pod_map *map, const struct ha_own_rules *rules,

@@ -20,6 +20,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/analysis/alike_starts.h"
 #include "models/analysis/cause_ranking.h"
 #include "models/text/activity.h"
 #include "sim/clock.h"
@@ -264,8 +265,9 @@ static int side_of(const struct ha_runner *runner, struct ha_variant *variant,
 {
     const int rc = ha_runner_study(runner, variant->target->model, study, err);
 
-    *side = (struct sim_paired_side){variant->target->model, study->focus,
-                                     &variant->samples};
+    *side = (struct sim_paired_side){
+        variant->target->model, study->focus, &variant->samples,
+        rc == 0 && ha_start_settles_zones(variant->target->model, study->focus)};
     return rc;
 }
 

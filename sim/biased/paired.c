@@ -79,7 +79,7 @@ static double weight_of(const struct pair *p, const struct stratum *s, int side,
 {
     const struct sim_sample *sample = p->sample[side];
 
-    return s->of[side]->is_blanket && !sample->was_healthy[i]
+    return s->of[side]->is_blanket && sample->healthy_share[i] == 0.0
                ? 0.0
                : sim_sample_effort(sample, i);
 }
@@ -175,8 +175,10 @@ static bool extend(struct pair *p, int side)
             const uint32_t i = s->n[side];
 
             p->n_events += s->of[side]->n_events[i];
-            p->n_events += is_played[i] ? 0.0 : sample->n_main_events[i];
-            is_played[i] = true;
+            if (!is_played[i] && !sim_sample_is_fresh(s->of[side], i)) {
+                p->n_events += sample->n_main_events[i];
+                is_played[i] = true;
+            }
         }
     }
     return true;

@@ -41,9 +41,11 @@ static const struct {
     [SIM_BIAS_WIDE] = {8.0, 0.04, 0.4, 0.1},
     [SIM_BIAS_BLANKET] = {1.0, 0.5, 0.5, 0.125},
 };
-#define LATE_EFFORT 5.0  /* times as many in later histories */
-#define KNOWN       0.95 /* of the repair: least downtime of such an outage */
-#define EXIT_COPIES 0.5  /* excursions for each exit */
+#define LATE_EFFORT  5.0        /* times as many in later histories */
+#define FRESH_EFFORT 1.25       /* and in fresh ones, */
+#define FRESH_VISIT  (1.0 / 64) /* which measure this part of a visit */
+#define KNOWN        0.95       /* of the repair: least downtime of such an outage */
+#define EXIT_COPIES  0.5        /* excursions for each exit */
 
 struct sim_samples {
     uint64_t seed;
@@ -63,6 +65,7 @@ struct crew {
     struct sim_sample *sample;
     const struct sim_study *study;
     const uint32_t *wanted;
+    bool is_fresh; /* It plays the fresh entries, or else the others. */
     struct sim_arena arena;
     unsigned jobs;
     struct lane *lane;
@@ -201,9 +204,43 @@ static bool tune(struct sim_sample *sample, const struct sim_study *study)
 
 /* ---- Histories ---- */
 
+bool sim_sample_is_fresh(const struct sim_sample_stratum *stratum, uint32_t i)
+{
+    return stratum->is_settled && i >= SIM_SAMPLE_EARLY;
+}
+
 static bool is_wanted(const struct crew *crew, uint32_t s, uint64_t i)
 {
-    return i >= crew->sample->stratum[s].n && i < crew->wanted[s];
+    const struct sim_sample_stratum *stratum = &crew->sample->stratum[s];
+
+    return i >= stratum->n && i < crew->wanted[s] &&
+           sim_sample_is_fresh(stratum, (uint32_t)i) == crew->is_fresh;
+}
+
+/* Starts that never become healthy are left out, because fresh histories meet them too. */
+static double usual_healthy_share(const struct sim_sample *sample)
+{
+    double sum = 0.0;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < SIM_SAMPLE_EARLY; i++) {
+        sum += sample->healthy_share[i];
+        n += sample->healthy_share[i] > 0.0;
+    }
+    return n > 0 ? sum / n : 1.0;
+}
+
+/* Returns the time that a stratum's score stands for. A fresh history is healthier than
+ * usual, and the failures in the rest of the time belong to other strata. */
+static double measured_s(const struct crew *crew, uint32_t s, double healthy_s)
+{
+    if (healthy_s > 0.0 && crew->is_fresh) {
+        return healthy_s / usual_healthy_share(crew->sample);
+    }
+    if (healthy_s > 0.0 && crew->sample->stratum[s].is_blanket) {
+        return healthy_s;
+    }
+    return crew->sample->plan.visit_s;
 }
 
 static void play_excursions(const struct crew *crew, struct lane *lane, uint64_t i)
@@ -221,13 +258,13 @@ static void play_excursions(const struct crew *crew, struct lane *lane, uint64_t
     }
     sim_bias_batch_play(&lane->player, &batch, 1);
     lane->n_events += batch.tally->n_events;
-    sample->n_main_events[i] = lane->learned.total->n_main_events;
-    sample->was_healthy[i] = batch.tally->healthy_s > 0.0;
+    if (!crew->is_fresh) {
+        sample->n_main_events[i] = lane->learned.total->n_main_events;
+        sample->healthy_share[i] = batch.tally->healthy_s / sample->plan.visit_s;
+    }
     for (uint32_t s = 0; s < sample->n_strata; s++) {
         struct sim_sample_stratum *stratum = &sample->stratum[s];
-        const double time_s = stratum->is_blanket && sample->was_healthy[i]
-                                  ? batch.tally->healthy_s
-                                  : sample->plan.visit_s;
+        const double time_s = measured_s(crew, s, batch.tally->healthy_s);
 
         if (is_wanted(crew, s, i)) {
             stratum->value[i] = batch.is_stuck || batch.stratum[s].is_endless
@@ -292,6 +329,22 @@ double sim_sample_effort(const struct sim_sample *sample, uint32_t i)
     return sample->kind.is_plain || i < SIM_SAMPLE_EARLY ? 1.0 : LATE_EFFORT;
 }
 
+/* Plays the fresh entries of these histories, with a plan of their own. */
+static void play_fresh(struct crew *crew, const struct sim_work *work, uint32_t from,
+                       uint32_t to)
+{
+    struct sim_bias_plan *plan = &crew->sample->plan;
+    const double visit_s = plan->visit_s;
+
+    set_effort(crew->sample, FRESH_EFFORT);
+    plan->warmup_s = 0.0;
+    sim_bias_plan_visit(plan, FRESH_VISIT * visit_s);
+    crew->is_fresh = true;
+    sim_threads_run(work, crew->jobs, from, to);
+    plan->warmup_s = crew->sample->kind.warmup_s;
+    sim_bias_plan_visit(plan, visit_s);
+}
+
 bool sim_sample_extend(struct sim_sample *sample, const struct sim_study *study,
                        const uint32_t *wanted)
 {
@@ -302,11 +355,13 @@ bool sim_sample_extend(struct sim_sample *sample, const struct sim_study *study,
                                   .places = sim_threads_places(study->jobs)};
     uint32_t from = SIM_SAMPLE_HISTORIES;
     uint32_t last = 0;
+    bool has_fresh = false;
 
     for (uint32_t s = 0; s < sample->n_strata; s++) {
         if (wanted[s] > sample->stratum[s].n) {
             from = sample->stratum[s].n < from ? sample->stratum[s].n : from;
             last = wanted[s] > last ? wanted[s] : last;
+            has_fresh |= sim_sample_is_fresh(&sample->stratum[s], wanted[s] - 1);
         }
     }
     if (from >= last) {
@@ -315,14 +370,17 @@ bool sim_sample_extend(struct sim_sample *sample, const struct sim_study *study,
     open_crew(&crew, &sample->plan, study, study->jobs);
     crew.sample = sample;
     crew.wanted = wanted;
-    for (uint32_t to = from; from < last; from = to) {
-        const double effort = sim_sample_effort(sample, from);
+    for (uint32_t at = from, to = from; at < last; at = to) {
+        const double effort = sim_sample_effort(sample, at);
 
         while (to < last && sim_sample_effort(sample, to) == effort) {
             to++;
         }
         set_effort(sample, effort);
-        sim_threads_run(&work, crew.jobs, from, to);
+        sim_threads_run(&work, crew.jobs, at, to);
+    }
+    if (has_fresh) {
+        play_fresh(&crew, &work, from, last);
     }
     for (unsigned i = 0; i < crew.jobs; i++) {
         sample->n_unpaid += crew.lane[i].n_events;
@@ -387,6 +445,8 @@ static struct sim_sample *make(uint64_t seed, struct sim_paired_side side,
     for (uint32_t s = 0; s < sample->n_strata && !kind.is_plain; s++) {
         sample->stratum[s].id = plan->group_id[s];
         sample->stratum[s].is_blanket = plan->trait[s] == SIM_BIAS_BLANKET;
+        sample->stratum[s].is_settled =
+            plan->trait[s] == SIM_BIAS_WIDE && side.is_settled_at_start;
     }
     sample->next = (*side.samples)->first;
     (*side.samples)->first = sample;

@@ -24,6 +24,7 @@ struct sim_sample_kind {
 struct sim_sample_stratum {
     uint64_t id;
     bool is_blanket; /* its values are shares of the healthy time */
+    bool is_settled; /* by the start of a history: see sim_sample_is_fresh */
     uint32_t n;      /* histories so far */
     /* Unavailability. NaN: excursions do not fit this model. */
     double value[SIM_SAMPLE_HISTORIES];
@@ -44,7 +45,7 @@ struct sim_sample {
     uint32_t n_strata;
     struct sim_sample_stratum *stratum;
     double n_main_events[SIM_SAMPLE_HISTORIES];
-    bool was_healthy[SIM_SAMPLE_HISTORIES]; /* for some of the time */
+    double healthy_share[SIM_SAMPLE_HISTORIES]; /* of the time */
 };
 
 /* The warm-up that suits a model: a year, halved until it has few enough events. So
@@ -59,6 +60,11 @@ struct sim_sample *sim_sample_open(const struct sim_study *study,
 /* The excursions of history i, as a multiple of those of the first one. Late histories
  * are simulated for a few strata only, and should be worth their warm-ups. */
 double sim_sample_effort(const struct sim_sample *sample, uint32_t i);
+
+/* Is this entry simulated apart, at the very start of its history? Where the start
+ * settles a stratum, it takes hundreds of histories to learn how often the start is
+ * bad, and their warm-ups would teach nothing. */
+bool sim_sample_is_fresh(const struct sim_sample_stratum *stratum, uint32_t i);
 
 /* Gives each stratum s at least wanted[s] histories. False: the study was stopped. */
 bool sim_sample_extend(struct sim_sample *sample, const struct sim_study *study,

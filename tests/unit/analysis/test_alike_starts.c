@@ -26,6 +26,19 @@ Test(alike_starts, need_a_spread_that_works)
     ha_target_release(&target);
 }
 
+/* The control plane of the corrected guide has no volume, so its pods may move. */
+Test(alike_starts, settle_zones_only_if_every_needed_pod_has_a_zonal_volume)
+{
+    struct ha_target target;
+
+    load(&target, "configs/designs/guide.yaml");
+    cr_expect(ha_start_settles_zones(target.model, 0));
+    ha_target_release(&target);
+    load(&target, "configs/designs/guide-corrected.yaml");
+    cr_expect(!ha_start_settles_zones(target.model, 0));
+    ha_target_release(&target);
+}
+
 Test(alike_starts, are_not_known_in_one_zone)
 {
     static const char *const file[] = {"configs/designs/guide-corrected.yaml",

@@ -4,7 +4,9 @@
 
 #include <criterion/criterion.h>
 
+#include "models/analysis/alike_starts.h"
 #include "models/analysis/cause_ranking.h"
+#include "sim/paired.h"
 
 #define MINUTE (60 / SIM_YEAR_S) /* a year, as an unavailability */
 #define HOST   "configs/hosts/three-zones.yaml"
@@ -14,6 +16,9 @@ static const char *const guide[] = {"configs/designs/guide.yaml", HOST};
 static const char *const spot_pool[] = {"tests/data/gains/unspread.yaml",
                                         "tests/data/gains/spot-pool.yaml"};
 static const char *const two_pods = "Deployment/web.spec.replicas=2";
+static const char *const selector =
+    "controlPlane.backingStore.etcd.deploy.statefulSet.scheduling."
+    "topologySpreadConstraints[0].labelSelector.matchLabels.app=vcluster-etcd";
 
 static struct ha_variant variant_of(const char *const *file, const char *const *setting)
 {
@@ -68,9 +73,6 @@ Test(difference, a_gain_is_sharp_and_agrees_with_two_runs)
  * a tenth of the downtime. */
 Test(difference, a_step_that_saves_a_tenth_is_measured_to_a_fifth_of_itself)
 {
-    static const char *const selector =
-        "controlPlane.backingStore.etcd.deploy.statefulSet.scheduling."
-        "topologySpreadConstraints[0].labelSelector.matchLabels.app=vcluster-etcd";
     const struct ha_difference_wish wish = {.total_s = 4096, .is_step = true};
     struct ha_runner runner = ha_runner_default();
     struct ha_variant faulty = variant_of(guide, NULL);
@@ -88,6 +90,46 @@ Test(difference, a_step_that_saves_a_tenth_is_measured_to_a_fifth_of_itself)
     cr_expect_lt(d.high - d.value, 0.21 * d.value);
     ha_variant_release(&faulty);
     ha_variant_release(&fixed);
+}
+
+/* Measures what the selector of the guide saves, and returns the events. */
+static double measure_selector(bool is_settled, unsigned jobs, struct sim_estimate *d)
+{
+    struct ha_variant v[] = {variant_of(guide, &selector), variant_of(guide, NULL)};
+    struct sim_paired_side side[2];
+    struct sim_study study = sim_study_default();
+    struct sim_comparison found;
+
+    for (int i = 0; i < 2; i++) {
+        cr_assert(ha_variant_load(&v[i]));
+        cr_assert(ha_start_settles_zones(v[i].target->model, 0));
+        side[i] =
+            (struct sim_paired_side){v[i].target->model, 0, &v[i].samples, is_settled};
+    }
+    study.jobs = jobs;
+
+    const struct sim_paired_goal goal = {.relative = 0.15, .most_events = 3e5};
+    const double n_events = sim_paired_compare(&study, side[0], side[1], goal, &found);
+
+    *d = found.difference;
+    ha_variant_release(&v[0]);
+    ha_variant_release(&v[1]);
+    return n_events;
+}
+
+/* Both meet the same placements, so they agree far better than their intervals. */
+Test(difference, fresh_histories_give_the_gain_of_warm_ones_for_half_the_events)
+{
+    struct sim_estimate warm;
+    struct sim_estimate fresh;
+    struct sim_estimate on_threads;
+    const double n_warm = measure_selector(false, 1, &warm);
+    const double n_fresh = measure_selector(true, 1, &fresh);
+
+    cr_expect_float_eq(fresh.value, warm.value, 0.1 * warm.value);
+    cr_expect_lt(n_fresh, 0.5 * n_warm);
+    cr_expect_eq(measure_selector(true, 3, &on_threads), n_fresh);
+    cr_expect_eq(on_threads.value, fresh.value);
 }
 
 static double width_within(struct ha_event_budget *budget, enum ha_stake stake,
