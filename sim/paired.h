@@ -20,7 +20,7 @@ struct sim_paired_side {
     const struct sim_model *model;
     uint32_t service;
     struct sim_samples **samples; /* of this model; *samples is NULL at first */
-    /* True if the start of a history settles what a wide failure does to the service. */
+    /* True if a history's start settles what a wide failure does to the service. */
     bool is_settled_at_start;
 };
 

@@ -217,7 +217,7 @@ static bool is_wanted(const struct crew *crew, uint32_t s, uint64_t i)
            sim_sample_is_fresh(stratum, (uint32_t)i) == crew->is_fresh;
 }
 
-/* Starts that never become healthy are left out, because fresh histories meet them too. */
+/* Leaves out the starts that never become healthy: fresh histories meet those too. */
 static double usual_healthy_share(const struct sim_sample *sample)
 {
     double sum = 0.0;

@@ -232,8 +232,8 @@ static const struct ha_variant *study_alone(struct ha_estimates *e,
     return answer != NULL ? answer : ha_candidate_run(d);
 }
 
-/* Gives `d` the figure of a design that differs from it only by noise, as far as its own
- * interval allows. */
+/* Gives `d` the figure of a design that differs from it only by noise, as far as its
+ * own interval allows. */
 static void share_figure(struct ha_candidate *d, const struct ha_candidate *from)
 {
     d->downtime_s.value =
