@@ -24,9 +24,10 @@ static void say_health(struct cli_advice_screen *s)
                  ha_row_title(d, ARENA, flagged->name),
                  ha_focus(&flagged->finding)->why);
     }
-    if (is_partial) {
-        cli_sayf(&s->screen, "Partial result: %s.",
-                 cli_why_partial(s->effort, s->is_stopped));
+    if (s->is_stopped) {
+        cli_sayf(&s->screen, "Partial result: interrupted. Do not rely on its advice.");
+    } else if (is_partial) {
+        cli_sayf(&s->screen, "Partial result: %s.", cli_why_partial(s->effort, false));
     }
 }
 

@@ -51,6 +51,7 @@ void cli_set_aside(json_t *tree, const struct ha_decision *d)
     cli_json_set(tree, "cheaper_option",
                  option_json(d, is_cheaper ? aside->saving : NULL, aside->migration));
     cli_json_set(tree, "undecided_against", cli_json_text_or_null(d->choice.tied));
+    cli_json_set(tree, "partial", json_boolean(d->is_interrupted));
     cli_json_set(tree, "is_near_floor", json_boolean(aside->is_near_floor));
     cli_json_set(tree, "by_hand",
                  aside->by_hand != NULL ? json_string(aside->by_hand->rule)

@@ -28,6 +28,7 @@ int ha_advice_find(struct ha_advice *a, struct sim_err *err)
 
     const int rc = ha_decide(&a->decision, walked, choice, err);
 
+    a->decision.is_interrupted = sim_study_is_interrupted(&a->waypoints.runner.study);
     a->decision.summary = ha_summarize(&a->decision);
     return rc;
 }

@@ -181,6 +181,9 @@ struct ha_decision {
      * answer is not the downtime of a design. The rows then have no risks, and the
      * command does not print its usual first screen. */
     const struct ha_weakness *weakness;
+    /* True if a signal came before the decision was finished. Steps, drills or figures
+     * may then be missing, although every simulation that began is complete. */
+    bool is_interrupted;
     /* The decision as a table and sentences, or NULL if there are no rows. */
     const struct ha_summary *summary;
 };

@@ -125,6 +125,22 @@ expect_end() {
     expect_code "$1"
 }
 
+@test "a signal after the simulations marks the advice, its JSON and its slides as partial" {
+    local d=$BATS_TEST_TMPDIR
+
+    begin compare configs/designs/guide.yaml --replicas 3,5,7 -j 1 --progress plain \
+        --export json="$d/answer.json" --charts "$d/charts"
+    until grep -q '^drills of' "$d/err"; do
+        kill -0 $pid
+        sleep 0.01
+    done
+    kill -TERM $pid
+    expect_end 130
+    out_has "Partial result: interrupted"
+    jq -e '.advice.partial and (.designs | map(.partial) | any | not)' "$d/answer.json"
+    grep -q "Partial result" "$d/charts/summary.svg"
+}
+
 @test "one signal ends the wait for standard input" {
     mkfifo "$BATS_TEST_TMPDIR/pipe"
     exec 5<>"$BATS_TEST_TMPDIR/pipe"

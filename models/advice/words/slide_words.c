@@ -167,7 +167,8 @@ const char *ha_basis_words(struct sim_arena *arena, const struct ha_decision *d)
                              host->n_nodes == 1 ? "" : "s", host->n_zones,
                              host->n_zones == 1 ? "" : "s");
 
-    return TEXT("%s%s %s of %s%s.", f->result->is_partial ? "Partial result. " : "",
+    return TEXT("%s%s %s of %s%s.",
+                f->result->is_partial || d->is_interrupted ? "Partial result. " : "",
                 f->target->has_design ? "Simulated" : "Expected",
                 ha_loss_words(&f->target->design), s->subject,
                 has_one_host ? nodes : "");
