@@ -27,6 +27,7 @@
 
 #define LEAST_TIME_S 0.1 /* for each variant, also when the time limit is used up */
 #define MOST_THREADS 256
+#define LEAST_TIMED  5 /* cells, before their pace says anything about the others */
 
 /* ---- one variant ---- */
 
@@ -188,6 +189,7 @@ struct crew {
     struct ha_cells *cells;
     bool only_looks_up;
     uint32_t n; /* cells to fill */
+    double began_s;
     pthread_mutex_t loading;
     pthread_mutex_t lock; /* for the store, and all below */
     uint32_t next;        /* variant to take */
@@ -424,13 +426,14 @@ static void report_crew(const struct crew *crew)
     const struct ha_runner *r = crew->runner;
     const uint32_t n = crew->n;
     const uint32_t n_simulated = crew->n_finished - crew->n_recalled;
-    const double passed_s = sim_clock_s() - r->began_s;
-    const struct sim_progress latest = {
-        .fraction_done = (double)crew->n_finished / n,
-        .simulated_years = crew->n_finished,
-        .relative_half_width = HUGE_VAL,
-        .eta_s =
-            n_simulated > 0 ? passed_s / n_simulated * (n - crew->n_finished) : -1};
+    const double passed_s = sim_clock_s() - crew->began_s;
+    const struct sim_progress latest = {.fraction_done = (double)crew->n_finished / n,
+                                        .simulated_years = crew->n_finished,
+                                        .relative_half_width = HUGE_VAL,
+                                        .eta_s = n_simulated >= LEAST_TIMED
+                                                     ? passed_s / n_simulated *
+                                                           (n - crew->n_finished)
+                                                     : -1};
 
     r->progress(r->context, crew->cells->name, 0, &latest);
 }
@@ -518,6 +521,7 @@ static int fill_cells(struct ha_runner *r, struct ha_cells *cells, bool only_loo
     struct crew crew = {.runner = r,
                         .cells = cells,
                         .only_looks_up = only_looks_up,
+                        .began_s = sim_clock_s(),
                         .loading = PTHREAD_MUTEX_INITIALIZER,
                         .lock = PTHREAD_MUTEX_INITIALIZER,
                         .refused = cells->n,

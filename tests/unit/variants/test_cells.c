@@ -10,6 +10,8 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "sim/clock.h"
+
 #define N 6
 
 static const char *const file[] = {"configs/designs/guide-corrected.yaml",
@@ -91,6 +93,35 @@ Test(cells, stay_open_after_a_request_to_stop)
     cr_assert_eq(cell[1].state, HA_CELL_DONE);
     cr_assert_eq(cell[2].state, HA_CELL_OPEN);
     cr_assert_neq(cell[0].key, cell[1].key, "two designs need two keys");
+}
+
+static void note_time_left(void *context, const char *name, double year_s,
+                           const struct sim_progress *latest)
+{
+    double *left_s = context;
+
+    (void)name;
+    (void)year_s;
+    left_s[(int)latest->simulated_years] = latest->eta_s;
+}
+
+Test(cells, forecast_a_time_only_from_five_of_their_own)
+{
+    struct ha_cell cell[N];
+    struct ha_cells cells = make_cells(cell);
+    struct ha_runner runner = twenty_years();
+    double left_s[N + 1] = {0};
+    struct sim_err err;
+
+    runner.progress = note_time_left;
+    runner.context = left_s;
+    runner.began_s = 1e-9; /* Earlier phases have taken all the time there was. */
+
+    const double began_s = sim_clock_s();
+
+    cr_assert_eq(ha_runner_run_cells(&runner, &cells, &err), 0);
+    cr_expect_lt(left_s[4], 0);
+    cr_expect(0 < left_s[5] && left_s[5] <= (sim_clock_s() - began_s) / 5);
 }
 
 /* The limit on the size of files stands for a full disk. */
