@@ -28,7 +28,7 @@ from pathlib import Path
 import yaml
 
 from api_server import api_server
-from rule_samples import PATCHED, SYNCED, TEMPTING, WITHOUT_OBJECTS
+from rule_samples import PATCHED, SYNC_NAMESPACES, SYNCED, TEMPTING, WITHOUT_OBJECTS
 
 sys.path.append(str(Path(__file__).parents[1] / "laws"))
 from patch_laws import check_not_lowered, under_limit_range  # noqa: E402
@@ -103,12 +103,25 @@ def create_pods(kubectl, space, pods, when):
     return [json.loads(line) for line in done.stdout.splitlines()]
 
 
-def admit_copies(kubectl, space, path, when):
+def drop_label_keys(pod):
+    """Unless namespaces are synced, the syncer builds each affinity term anew from its selector
+    and its topology key (vCluster's translatePodAffinityTerm)."""
+    for kind in "podAffinity", "podAntiAffinity":
+        for terms in pod["spec"].get("affinity", {}).get(kind, {}).values():
+            for term in terms:
+                for key in "matchLabelKeys", "mismatchLabelKeys":
+                    term.get("podAffinityTerm", term).pop(key, None)
+
+
+def admit_copies(kubectl, space, path, when, syncs_namespaces):
     pods = [pod_of(thing) for thing in objects_of(path) if thing["kind"] in WORKLOADS]
     synced = [pod for pod in pods if is_synced(path, pod)]
     if synced:
         copies = [{**pod, "metadata": {key: pod["metadata"][key] for key in ("name", "labels")},
                    "status": {}} for pod in create_pods(kubectl, space, synced, when)]
+        if not syncs_namespaces:
+            for pod in copies:
+                drop_label_keys(pod)
         create_pods(kubectl, space, copies, f"that is synced {when}")
 
 
@@ -127,7 +140,8 @@ def admit(kubectl, space, objects, when, has_migration=False):
 
 def admit_patched(kubectl, space, path, before, has_migration=False):
     after = admit(kubectl, space, objects_of(path), "after the patch", has_migration)
-    admit_copies(kubectl, space, path, "after the patch")
+    # A patch must also work where the syncer copies the most.
+    admit_copies(kubectl, space, path, "after the patch", syncs_namespaces=True)
     assert before, "the server has returned no pod"
     check_not_lowered(before.values(), [after[key] for key in before])
 
@@ -187,7 +201,7 @@ def judge_synced(kubectl, space, path):
     answer = output(NINES, "run", path, "--service", "web", "--years", "0.1", "--method", "crude")
     is_doubted = "rejects a synced pod" in " ".join(answer.split())
     try:
-        admit_copies(kubectl, space, path, "as written")
+        admit_copies(kubectl, space, path, "as written", SYNC_NAMESPACES in path.read_text())
     except AssertionError as rejection:
         assert is_doubted and "that is synced" in str(rejection), \
             f"only the server rejects {rejection}"

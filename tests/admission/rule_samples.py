@@ -199,3 +199,5 @@ SYNCED = [sample + service() + host() + INSIDE for sample in (
     web(pod=spreads(spread(ZONE, "ScheduleAnyway", KEYS))), web(pod=apart(NODE, KEYS)),
     web(pod=apart(NODE, f"{OWN}, mismatchLabelKeys: [pod-template-hash]")),
     web(pod=spreads(spread(ZONE, keys=KEYS)), kind="StatefulSet", spec="serviceName: web"))]
+SYNC_NAMESPACES = "sync: {toHost: {namespaces: {enabled: true, mappings: {byName: {default: a}}}}}"
+SYNCED += [sample.replace("policies: {}", SYNC_NAMESPACES) for sample in SYNCED]
