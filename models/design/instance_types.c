@@ -158,7 +158,8 @@ static bool look_up(const char *name, struct ha_instance_type *out)
         .is_size_guessed = known == NULL,
         .usd_month =
             row->rate > 0 ? (double)times * row->rate * HA_HOURS_PER_MONTH : -1};
-    snprintf(out->name, sizeof(out->name), "%s", type != NULL ? type->pattern : name);
+    snprintf(out->name, sizeof(out->name), "%.*s", (int)sizeof(out->name) - 1,
+             type != NULL ? type->pattern : name);
     return true;
 }
 
