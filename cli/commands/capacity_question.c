@@ -313,9 +313,9 @@ static int study_variant(struct cli_capacity *q, struct ha_fleet_variant *v,
     if (rc == 0 && (flags->is_range || q->wants_growth) && !cli_is_stopped()) {
         struct ha_growth *growth = sim_arena_alloc(q->arena, sizeof(*growth));
 
-        wish.known[0] = &v->c->capacity;
+        wish.known[0] = v->c;
         /* Several designs may have another ratio in their last size. */
-        wish.known[1] = request->n_targets == 1 ? &v->c[v->n - 1].capacity : NULL;
+        wish.known[1] = request->n_targets == 1 ? &v->c[v->n - 1] : NULL;
         wish.sizes = flags->is_range ? &flags->sizes : NULL;
         request->is_brief = q->has_no_chart && !q->simulates && wish.monthly_frac > 0 &&
                             request->n_targets == 1;

@@ -82,7 +82,7 @@ static const struct ha_capacity *count_nodes(struct sim_arena *arena,
     const struct ha_capacity_request request = {
         1, target, {target->design.host.n_tenants}, .study = study};
     struct ha_capacity *c = sim_arena_alloc(arena, sizeof(*c));
-    const int rc = ha_capacity_find(c, arena, &request, NULL, &(struct sim_err){0});
+    const int rc = ha_capacity_find(c, arena, &request, &(struct sim_err){0});
 
     return rc == 0 && ha_capacity_order(c)->n > 0 ? c : NULL;
 }

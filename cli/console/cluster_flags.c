@@ -258,7 +258,7 @@ static int try_host(struct cli_cluster *c, const char *catalog, struct sim_err *
     if (rc != 0) {
         return rc;
     }
-    rc = c->is_new ? ha_capacity_find(&found, &texts, &request, NULL, err) : 0;
+    rc = c->is_new ? ha_capacity_find(&found, &texts, &request, err) : 0;
     if (rc == 0 && c->is_new && ha_capacity_advised(&found)->n > 0) {
         c->nodes = TEXT("%u", ha_capacity_advised(&found)->n);
     }

@@ -4,6 +4,7 @@
 
 #include "models/capacity/capacity_drills.h"
 #include "models/capacity/capacity_internal.h"
+#include "models/capacity/fleet_study.h"
 
 #define GROWTH_POINTS 7
 
@@ -146,22 +147,34 @@ struct grower {
     struct sim_err *err;
 };
 
-static int search_point(const struct grower *w, uint32_t n_tenants, const char *type,
-                        struct ha_capacity *out)
+/* Returns the caller's study of this load, or NULL. */
+static const struct ha_fleet_case *find_known(const struct ha_growth *g,
+                                              const struct ha_capacity_request *q)
 {
-    struct ha_capacity_request q = ha_capacity_scaled(w->request, n_tenants);
-    const struct ha_capacity *known[] = {w->g->wish.known[0], w->g->wish.known[1],
-                                         w->g->beyond};
+    for (int i = 0; i < 2; i++) {
+        const struct ha_fleet_case *c = g->wish.known[i];
 
-    q.load_frac = w->request->load_frac;
-    for (int i = 0; i < 3 && type == NULL; i++) {
-        if (known[i] != NULL && known[i]->n_tenants == n_tenants &&
-            (q.load_frac == 0 || q.load_frac == known[i]->today.load_frac)) {
-            *out = *known[i];
-            return 0;
+        if (c != NULL && c->capacity.n_tenants == ha_capacity_wanted(q) &&
+            (q->load_frac == 0 || q->load_frac == c->capacity.today.load_frac)) {
+            return c;
         }
     }
-    return ha_capacity_find(out, w->arena, &q, type, w->err);
+    return NULL;
+}
+
+/* Sizes a load that need not be a point, on today's node type. */
+static int search_load(const struct grower *w, uint32_t n_tenants,
+                       struct ha_capacity *out)
+{
+    const struct ha_capacity_request q = ha_capacity_scaled(w->request, n_tenants);
+    const struct ha_fleet_case *known = find_known(w->g, &q);
+    const struct ha_capacity *c = known != NULL ? &known->capacity : w->g->beyond;
+
+    if (c != NULL && c->n_tenants == n_tenants) {
+        *out = *c;
+        return 0;
+    }
+    return ha_capacity_find(out, w->arena, &q, w->err);
 }
 
 /* Sets the count of each point. Only months may have equal ones, and none is below
@@ -186,41 +199,80 @@ static void list_points(struct ha_growth *g, uint32_t fewest)
     }
 }
 
-static int search_line(const struct grower *w, const char *type,
-                       struct ha_capacity *out)
+/* A line has the points of one node type. Line 0 is that of today's type. */
+static uint32_t count_lines(const struct ha_growth *g)
 {
-    const struct ha_capacity *point = w->g->point;
-    struct ha_capacity_request q = *w->request;
-    const struct grower guided = {w->g, w->arena, &q, w->err};
-    int rc = 0;
+    return 1 + (g->wish.sizes != NULL ? g->wish.sizes->n : 0);
+}
 
-    for (uint32_t i = 0; i < w->g->n_points && rc == 0; i++) {
-        q.load_frac = q.is_plain ? ha_growth_load(w->g->wish.monthly_frac, i) : 0;
-        if (i > 0 && point[i].n_tenants == point[i - 1].n_tenants && q.load_frac == 0) {
-            out[i] = out[i - 1];
-        } else {
-            q.before = i > 0 && i != w->g->asked ? &out[i - 1] : NULL;
-            rc = search_point(&guided, point[i].n_tenants, type, &out[i]);
+static struct ha_capacity *line_of(struct ha_growth *g, uint32_t k)
+{
+    return k == 0 ? g->point : g->resized[k - 1];
+}
+
+/* Sizes point i of each line. They all start from one placement on today's nodes. */
+static int search_point(const struct grower *w, struct ha_capacity_request q,
+                        uint32_t i)
+{
+    struct ha_growth *g = w->g;
+    struct ha_fleet fleet;
+    int rc = ha_capacity_place(&fleet, &q, q.study->seed, w->err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    const struct ha_reserves today =
+        ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
+
+    for (uint32_t k = 0; k < count_lines(g) && rc == 0; k++) {
+        struct ha_capacity *c = &line_of(g, k)[i];
+
+        q.before = i > 0 && i != g->asked ? c - 1 : NULL;
+        rc = ha_capacity_search(c, w->arena, &q, &fleet, &today,
+                                k > 0 ? g->wish.sizes->size[k - 1].text : NULL, w->err);
+    }
+    ha_fleet_release(&fleet);
+    return rc;
+}
+
+/* Fills point i of each line. No load is searched twice. */
+static int fill_point(const struct grower *w, uint32_t i)
+{
+    struct ha_growth *g = w->g;
+    const uint32_t n = g->point[i].n_tenants;
+    struct ha_capacity_request q = ha_capacity_scaled(w->request, n);
+
+    q.load_frac = q.is_plain ? ha_growth_load(g->wish.monthly_frac, i) : 0;
+    const bool repeats = i > 0 && n == g->point[i - 1].n_tenants && q.load_frac == 0;
+    const struct ha_fleet_case *known = find_known(g, &q);
+    const int rc = repeats || known != NULL ? 0 : search_point(w, q, i);
+
+    for (uint32_t k = 0; k < count_lines(g) && rc == 0; k++) {
+        struct ha_capacity *line = line_of(g, k);
+
+        if (repeats) {
+            line[i] = line[i - 1];
+        } else if (known != NULL) {
+            line[i] = k == 0 ? known->capacity : known->resized[k - 1];
         }
         /* A single load gets the count that it has without any growth. */
-        if (rc == 0 && i > 0 && !(ha_growth_is_around(w->g) && i == w->g->asked)) {
-            ha_capacity_raise(&out[i], &out[i - 1]);
+        if (i > 0 && !(ha_growth_is_around(g) && i == g->asked)) {
+            ha_capacity_raise(&line[i], &line[i - 1]);
         }
     }
     return rc;
 }
 
-static int search_sizes(const struct grower *w, const struct ha_node_sizes *sizes)
+static int fill_lines(const struct grower *w)
 {
     struct ha_growth *g = w->g;
     int rc = 0;
 
-    for (uint32_t k = 0; k < sizes->n && rc == 0; k++) {
-        struct ha_capacity *point =
-            sim_arena_calloc(w->arena, g->n_points, sizeof(*point));
-
-        g->resized[k] = point;
-        rc = search_line(w, sizes->size[k].text, point);
+    for (uint32_t k = 1; k < count_lines(g); k++) {
+        g->resized[k - 1] = sim_arena_calloc(w->arena, g->n_points, sizeof(*g->point));
+    }
+    for (uint32_t i = 0; i < g->n_points && rc == 0; i++) {
+        rc = fill_point(w, i);
     }
     return rc;
 }
@@ -240,7 +292,7 @@ static int search_today(const struct grower *w)
             return 0;
         }
     }
-    return search_point(w, n, NULL, &g->today);
+    return search_load(w, n, &g->today);
 }
 
 /* ---- the steps between the points ---- */
@@ -307,7 +359,7 @@ static int find_steps(const struct grower *w)
         if (edge == next->n_tenants) {
             at = *next++;
         } else {
-            rc = search_point(w, edge, NULL, &at);
+            rc = search_load(w, edge, &at);
             ha_capacity_raise(&at, &g->step[g->n_steps - 1]);
         }
     }
@@ -328,7 +380,7 @@ static int find_beyond(const struct grower *w)
         return 0;
     }
     struct ha_capacity *beyond = sim_arena_alloc(w->arena, sizeof(*beyond));
-    const int rc = search_point(w, n, NULL, beyond);
+    const int rc = search_load(w, n, beyond);
 
     g->beyond = beyond;
     return rc;
@@ -348,7 +400,7 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
         g->n_points = 1;
         g->asked = 0;
     }
-    int rc = search_line(&w, NULL, g->point);
+    int rc = fill_lines(&w);
 
     if (rc != 0 || g->point->is_load_unknown) {
         return rc;
@@ -369,6 +421,5 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
     }
     rc = search_today(&w);
     rc = rc == 0 && wish.monthly_frac == 0 ? find_beyond(&w) : rc;
-    rc = rc == 0 && wish.monthly_frac == 0 ? find_steps(&w) : rc;
-    return rc == 0 && wish.sizes != NULL ? search_sizes(&w, wish.sizes) : rc;
+    return rc == 0 && wish.monthly_frac == 0 ? find_steps(&w) : rc;
 }

@@ -83,8 +83,7 @@ int ha_capacity_place(struct ha_fleet *fleet, const struct ha_capacity_request *
 }
 
 int ha_capacity_find(struct ha_capacity *out, struct sim_arena *arena,
-                     const struct ha_capacity_request *q, const char *type,
-                     struct sim_err *err)
+                     const struct ha_capacity_request *q, struct sim_err *err)
 {
     struct ha_fleet fleet;
     int rc = ha_capacity_place(&fleet, q, q->study->seed, err);
@@ -93,7 +92,7 @@ int ha_capacity_find(struct ha_capacity *out, struct sim_arena *arena,
         const struct ha_reserves today =
             ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
 
-        rc = ha_capacity_search(out, arena, q, &fleet, &today, type, err);
+        rc = ha_capacity_search(out, arena, q, &fleet, &today, NULL, err);
         ha_fleet_release(&fleet);
     }
     return rc;

@@ -43,7 +43,7 @@ struct ha_capacity_request {
     /* True if the cluster is one of several alternatives, and need not exist yet. */
     bool is_alternative;
     /* True if only the first screen of a monthly growth is shown. The counts of a month
-     * without a row are then not drilled, because nobody would see their "*". */
+     * without a row are then not drilled, because nobody would see their "*". Only today's node type has such rows. */
     bool is_brief;
     /* The load of a plain cluster as a multiple of today's, if n_wanted[0] only rounds
      * it; or 0. */
@@ -217,8 +217,7 @@ int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
 
 /* Places the request's pods on today's nodes, and then calls ha_capacity_search. */
 int ha_capacity_find(struct ha_capacity *out, struct sim_arena *arena,
-                     const struct ha_capacity_request *request, const char *type,
-                     struct sim_err *err);
+                     const struct ha_capacity_request *request, struct sim_err *err);
 
 /* ---- growth (capacity_growth.c) ---- */
 
@@ -227,8 +226,8 @@ int ha_capacity_find(struct ha_capacity *out, struct sim_arena *arena,
 struct ha_growth_wish {
     uint32_t from, to;   /* the first and the last number of tenants */
     double monthly_frac; /* the growth in each month, such as 0.08; or 0 */
-    const struct ha_node_sizes *sizes;  /* node types to compare; or NULL */
-    const struct ha_capacity *known[2]; /* answers that need no new search; or NULL */
+    const struct ha_node_sizes *sizes;    /* node types to compare; or NULL */
+    const struct ha_fleet_case *known[2]; /* studies with those types; or NULL */
 };
 
 /* The answers for a series of rising loads, which are called points. */
@@ -261,7 +260,7 @@ struct ha_growth {
      * within a range of tenants; or NULL. */
     const struct ha_capacity *beyond;
     /* For each node type in the wish, its result at each point. */
-    const struct ha_capacity *resized[HA_MOST_NODE_SIZES];
+    struct ha_capacity *resized[HA_MOST_NODE_SIZES];
 };
 
 /* Returns the value that n reaches after `months` of compound growth, rounded to a
