@@ -13,7 +13,7 @@ SEEDS=${SEEDS:-3} row "a host file of 999 nodes" fleet configs/reviews/fleet-hos
     --set 'host.nodePools[0].count=333' --set host.usage=50%
 for nodes in 100 1000; do
     awk -v nodes=$nodes -v pods=$((20 * nodes)) -v owners=1 -v form=json -f tests/bench/dump.awk >"$work/dump.json"
-    row "a dump of $nodes nodes" fleet "$work/dump.json" --growth 8%/month
+    SEEDS=${SEEDS:-3} row "a dump of $nodes nodes" fleet "$work/dump.json" --growth 8%/month
 done
 row "to 1,000 virtual clusters, for three instance types" \
     fleet configs/designs/guide-corrected.yaml --tenants 397 --growth 8%/month \
