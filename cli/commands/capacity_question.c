@@ -286,6 +286,15 @@ static void raise_counts(struct ha_fleet_variant *v)
     }
 }
 
+/* Is the answer sure to compare alternatives? A single type may be today's own. */
+static bool has_rival(const struct cli_capacity *q)
+{
+    const struct ha_node_sizes *all = &q->flags->sizes;
+
+    return q->answer.question.n_variants > 1 ||
+           (all->n > 1 && strcmp(all->size[0].name, all->size[1].name) != 0);
+}
+
 static int study_variant(struct cli_capacity *q, struct ha_fleet_variant *v,
                          struct sim_err *err)
 {
@@ -319,6 +328,7 @@ static int study_variant(struct cli_capacity *q, struct ha_fleet_variant *v,
         wish.sizes = flags->is_range ? &flags->sizes : NULL;
         request->is_brief = q->has_no_chart && !q->simulates && wish.monthly_frac > 0 &&
                             request->n_targets == 1;
+        request->hides_months = has_rival(q);
         rc = ha_growth_study(growth, q->arena, request, wish, err);
         v->growth = rc != 0 || cli_is_stopped() ? NULL : growth;
     }

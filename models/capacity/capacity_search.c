@@ -128,9 +128,10 @@ static void find_sizes(struct ha_size_search *s, const struct ha_reserves *today
     }
     const uint32_t n_ordered =
         order.is_missing ? 0 : ha_trial_of(&order.test, &order.size)->nodes.n;
-    const bool has_drills =
-        !q->is_brief || q->before == NULL ||
-        (s->type == NULL && s->scale.pools->n <= 1 && n_ordered != q->before->order.n);
+    const bool has_months =
+        s->type == NULL && s->scale.pools->n <= 1 && !q->hides_months;
+    const bool has_drills = !q->is_brief || q->before == NULL ||
+                            (has_months && n_ordered != q->before->order.n);
 
     describe(&s->out->order, &order, has_drills);
     if (has_least) {

@@ -43,8 +43,10 @@ struct ha_capacity_request {
     /* True if the cluster is one of several alternatives, and need not exist yet. */
     bool is_alternative;
     /* True if only the first screen of a monthly growth is shown. The counts of a month
-     * without a row are then not drilled, because nobody would see their "*". Only today's node type has such rows. */
+     * without a row are then not drilled, because nobody would see their "*". */
     bool is_brief;
+    /* True if that screen has rows for alternatives, and so none for any month. */
+    bool hides_months;
     /* The load of a plain cluster as a multiple of today's, if n_wanted[0] only rounds
      * it; or 0. */
     double load_frac;

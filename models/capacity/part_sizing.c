@@ -289,7 +289,7 @@ static struct ha_size_trial *plan(struct ha_part_sizes *p,
 
 /* Returns the smallest reserve whose count anyone sees. Between the ends of a growth,
  * another type shows only its largest one. After the first order, the first screen
- * needs no minimum. */
+ * needs no minimum, and without rows of months no N+1 either. */
 static enum ha_reserve least_shown(const struct ha_size_search *s)
 {
     const struct ha_capacity_request *q = s->request;
@@ -297,10 +297,11 @@ static enum ha_reserve least_shown(const struct ha_size_search *s)
     if (q->before != NULL && s->type != NULL) {
         return ha_capacity_top(s->out);
     }
-    return q->before != NULL && q->is_brief && s->scale.pools->n == 1 &&
-                   q->before->order.n > q->before->today.n_nodes
-               ? HA_RESERVE_NODE
-               : HA_RESERVE_FIT;
+    if (q->before != NULL && q->is_brief && s->scale.pools->n == 1 &&
+        q->before->order.n > q->before->today.n_nodes) {
+        return q->hides_months ? ha_capacity_top(s->out) : HA_RESERVE_NODE;
+    }
+    return HA_RESERVE_FIT;
 }
 
 struct ha_part_sizes ha_size_part(struct ha_size_search *s, uint64_t pools,

@@ -162,3 +162,16 @@ says() {
     nines report $guide --growth 8%/month -O "$BATS_TEST_TMPDIR/r.html"
     expect_code 2
 }
+
+@test "alternatives under growth have the same first screen when every month is studied in full" {
+    local flags words brief
+    for flags in "--node-sizes m6i.xlarge,c6i.4xlarge" "--node-sizes m6i.2xlarge" "--vary zones=2,3" \
+        "--node-sizes m6i.2xlarge,m6i.2xlarge" "--node-sizes m6i.xlarge,c6i.4xlarge $guide --tenants 3"; do
+        read -ra words <<<"fleet --nodes 9 --node-type m6i.2xlarge --set host.usage=50% --growth 9%/month $flags"
+        nines "${words[@]}"
+        grep 'REQUESTED AFTER' <<<"$out"
+        brief=$out
+        nines "${words[@]}" "${quick[@]}" --export json="$BATS_TEST_TMPDIR/all.json"
+        diff <(echo "$brief") <(echo "$out")
+    done
+}
