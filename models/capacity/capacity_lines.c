@@ -171,9 +171,7 @@ static const char *lacking_words(struct sim_arena *arena,
         when = TEXT(" from month %u", (uint32_t)(row->lacking - row->point));
     }
     return TEXT("%s%s%s: %s", words.lead, when,
-                row->variant->is_current
-                    ? ""
-                    : TEXT(" with %s, unless you add nodes", row->variant->title),
+                row->variant->is_current ? "" : TEXT(" with %s", row->variant->title),
                 words.reason);
 }
 
