@@ -65,6 +65,18 @@ static uint32_t plan_slow_fsync(const struct ha_world_plan *plan,
     return ha_build_dist(b, sim_dist_exponential(merged * SIM_YEAR_S / exits));
 }
 
+/* A request to a stalled store waits, and is not refused. So no try is the last one: a
+ * renewal succeeds if the store returns before the deadline, which counts from the first
+ * try in the stall (recorded in tests/data/timing/manager_exits.csv). */
+static void plan_deadline(const struct ha_lease_times *t, struct ha_builder *b,
+                          struct ha_lease_plan *lease)
+{
+    const double latest_s = t->retry_period_s + t->renew_deadline_s;
+
+    lease->last_try = ha_build_dist(b, sim_dist_uniform(t->renew_deadline_s, latest_s));
+    lease->give_up = ha_build_dist(b, sim_dist_deterministic(0));
+}
+
 static void make_plan(const struct ha_world_plan *plan, struct ha_program_plan *p,
                       struct ha_builder *b)
 {
@@ -72,6 +84,10 @@ static void make_plan(const struct ha_world_plan *plan, struct ha_program_plan *
     struct kcm_plan *out = sim_arena_calloc(b->arena, 1, sizeof(*out));
 
     ha_lease_make_plan(plan, p, b, &out->lease);
+    /* A Markov chain has no delay of zero. Its two phases have the same mean sum. */
+    if (!b->exponential_delays) {
+        plan_deadline(&program->lease, b, &out->lease);
+    }
     out->lease.can_try = can_write;
     /* Two leases together make too many states for a Markov chain. */
     out->has_lease = plan->has_leases &&
