@@ -9,7 +9,8 @@ It prints nothing if no test is chosen. With ONLY=PART, it takes all tests of th
 path has PART, and the command-line tests that have PART as a word, such as a command's name.
 Else it leaves out those of slow.txt, unless SLOW_TESTS is set.
 
-    choose.py --slow LOG.tap...     prints slow.txt, from the logs of `make test-slow`"""
+    choose.py --slow LOG.tap...       prints slow.txt, from the logs of `make test-slow`
+    choose.py --order FILE.bats...    prints the files, those with the longest tests first"""
 import os
 import pathlib
 import re
@@ -17,6 +18,8 @@ import sys
 
 SLOW = pathlib.Path(__file__).with_name("slow.txt")
 SLOW_S = 0.4
+USUAL_QUICK_S = 0.2
+USUAL_SLOW_S = 3
 NEVER_SLOW = "three_uses.bats"
 
 
@@ -35,8 +38,31 @@ def names_about(path, part):
     return [name for name, body in tests if part in re.findall(r"[\w./-]+", body)]
 
 
+def read_slow():
+    """Maps each slow test's place and name to its seconds. A line may leave the seconds out."""
+    lines = re.findall(r"^(?: *(\d+\.\d) )?([^#\s]+) (.+)$", SLOW.read_text("utf-8"), re.M)
+    return {(place, name): float(seconds or USUAL_SLOW_S) for seconds, place, name in lines}
+
+
+def takes_slow():
+    return os.environ.get("ONLY") or os.environ.get("SLOW_TESTS")
+
+
+def print_order(files):
+    """A long file that started last would leave the other cores idle."""
+    slow = read_slow()
+    if not takes_slow():
+        slow = dict.fromkeys(slow, 0)
+
+    def seconds_of(path):
+        return sum(slow.get((path.name, name), USUAL_QUICK_S) for name in names_in(path))
+
+    print(*sorted(map(pathlib.Path, files), key=seconds_of, reverse=True), sep="\n")
+
+
 def print_slow(logs):
     print(f"# Written by `make slow-list`: tests of over {SLOW_S} s. `make test-slow` runs them.")
+    print("# Each line has a test's seconds, its file or folder, and its name.")
     for log in sorted(map(pathlib.Path, logs)):
         if log.stem == NEVER_SLOW:
             continue
@@ -45,22 +71,22 @@ def print_slow(logs):
                  for name, ms in re.findall(r"^ok \d+ (.*) in (\d+)ms$", text, re.M)]
         times += [(f"{suite}/{name}", float(s)) for suite, name, s in
                   re.findall(r"^ok - (\w+)::(\w+) .*\(([\d.]+)s\)$", text, re.M)]
-        for name in sorted(name for name, seconds in times if seconds > SLOW_S):
-            print(log.stem, name)
+        for name, seconds in sorted(times):
+            if seconds > SLOW_S:
+                print(f"{seconds:5.1f} {log.stem} {name}")
 
 
 def main():
     if sys.argv[1] == "--slow":
         return print_slow(sys.argv[2:])
+    if sys.argv[1] == "--order":
+        return print_order(sys.argv[2:])
     path = pathlib.Path(sys.argv[1])
     only = os.environ.get("ONLY", "")
     files = sorted(path.rglob("*.c")) if path.is_dir() else [path]
     names = [name for file in files for name in names_about(file, only)]
-    takes_all = only or os.environ.get("SLOW_TESTS")
-    slow = set() if takes_all else {
-        name for place, _, name in (line.partition(" ") for line in SLOW.open(encoding="utf-8"))
-        if place == path.name}
-    left_out = [name for name in names if name + "\n" in slow]
+    slow = {} if takes_slow() else read_slow()
+    left_out = [name for name in names if (path.name, name) in slow]
     if len(left_out) == len(names):
         return
     if not path.is_dir():

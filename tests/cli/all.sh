@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Runs the files of command-line tests, JOBS at a time, and prints the results of each file
-# together. tests/choose.py selects the tests. Fails if a test fails, or if a file cannot be run or hangs for 30 minutes.
+# together. tests/choose.py selects the tests, and puts the longest files first.
+# Fails if a test fails, or if a file cannot be run or hangs for 30 minutes.
 set -uo pipefail
 shopt -s nullglob
 cd "$(dirname "$0")/../.." || exit 1
@@ -10,7 +11,7 @@ mkdir -p "$logs"
 rm -f "$logs"/*.bats.tap
 
 # shellcheck disable=SC2016 # the inner shell expands its arguments
-printf '%s\n' tests/cli/*.bats tests/cli/*/*.bats | xargs -P "${JOBS:-1}" -n 1 bash -c '
+tests/choose.py --order tests/cli/*.bats tests/cli/*/*.bats | xargs -P "${JOBS:-1}" -n 1 bash -c '
     log=$0/${1##*/}.tap
     filter=$(tests/choose.py "$1") || exit 1
     [ -n "$filter" ] || exit 0

@@ -5,6 +5,10 @@
 #
 # A result says something about a commit only if the files are those of that commit. So the
 # check refuses a dirty tree, and a part is red if the tree or the commit differs afterwards.
+#
+# The check can resume. A green part leaves its seconds in build/green/COMMIT/NAME, and does
+# not run again for that commit. .ci/run leaves such a file too (keep_ci.sh). Only the part
+# "build" always runs, because the others need its programs.
 set -uo pipefail
 parts=$(<"${1:?usage: check.sh PARTS}") || exit 2
 parts=$(grep -Ev '^[[:space:]]*(#|$)' <<<"$parts") || {
@@ -14,6 +18,7 @@ parts=$(grep -Ev '^[[:space:]]*(#|$)' <<<"$parts") || {
 commit=$(git rev-parse HEAD) || exit 2
 cd "$(git rev-parse --show-toplevel)" || exit 2
 logs=build/release-check
+green=build/green/$commit
 
 changes() {
     git status --porcelain --untracked-files=normal
@@ -34,23 +39,36 @@ fi
 unset MAKEFLAGS MFLAGS MAKELEVEL ONLY SINCE NINES RECORD ACCEPT SANITIZED SOAK_PARTS VARIANT
 version=$(sed -n 's/^#define HA_VERSION "\(.*\)"/\1/p' models/text/version.h)
 export TENTH=$(((${version//./ + } + 2) % 10)) JOBS=${JOBS:-1}
-rm -rf $logs
-mkdir -p $logs
+mkdir -p $logs "$green"
 
-rows=() failed=0
+rows=() failed=0 kept_s=0 is_sound=1
 while read -r name command; do
     command=${command:-echo this part has no command; false}
+    if [ "$name" != build ] && [ -s "$green/$name" ]; then
+        echo "== $name: kept from an earlier run; remove $green/$name to run it again"
+        seconds=$(<"$green/$name")
+        kept_s=$((kept_s + seconds))
+        rows+=("$name" green "$(minutes "$seconds")")
+        continue
+    fi
     echo "== $name: $command"
     start=$SECONDS result=green
     if ! bash -o pipefail -c "$command" </dev/null >"$logs/$name.log" 2>&1 ||
         changes | grep . >>"$logs/$name.log"; then
         result=RED failed=1
         tail -n 20 "$logs/$name.log"
+    elif [ $is_sound = 1 ]; then
+        echo $((SECONDS - start)) >"$green/$name"
+    fi
+    # After a failed build or a changed file, later parts may test another commit's programs.
+    if [ "$name $result" = "build RED" ] || [ -n "$(changes)" ]; then
+        is_sound=0
     fi
     rows+=("$name" "$result" "$(minutes $((SECONDS - start)))")
 done <<<"$parts"
 
 total=$([ $failed = 0 ] && echo green || echo RED)
 printf '\nnines %s, commit %s. The logs are in %s/.\n' "$version" "$commit" $logs
-printf '%-16s %-7s %7s\n' PART RESULT MINUTES "${rows[@]}" all "$total" "$(minutes $SECONDS)"
+printf '%-16s %-7s %7s\n' PART RESULT MINUTES "${rows[@]}" all "$total" \
+    "$(minutes $((SECONDS + kept_s)))"
 exit $failed

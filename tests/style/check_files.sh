@@ -11,7 +11,7 @@
 # names of C files are unique in the tree (layers.sh).
 set -u
 cd "$(dirname "$0")/../.." || exit 1
-read -ra tidy_flags <<<"${TIDY_FLAGS:?call it through make check-changed}"
+: "${TIDY_FLAGS:?call it through make check-changed}"
 exempt_list=tests/style/exempt.txt
 
 declare -A is_exempt
@@ -36,17 +36,6 @@ for file in "$@"; do
     esac
 done
 
-# Each header is analysed as a file of its own. So a finding is printed once, and none is
-# printed for an exempt header that a new file includes.
-# shellcheck disable=SC2317 # called through check
-tidy() {
-    printf '%s\n' "$@" |
-        xargs -P "${JOBS:-1}" -I {} clang-tidy --quiet --header-filter='^$' {} \
-            -- -x c "${tidy_flags[@]}" 2>&1 |
-        grep -vE '^[0-9 ]*warnings? generated'
-    return "${PIPESTATUS[1]}"
-}
-
 # check NAME N COMMAND...: runs the command, unless it has no files.
 failed=0
 check() {
@@ -61,7 +50,7 @@ check() {
 }
 
 check clang-format ${#c_files[@]} clang-format --dry-run -Werror "${c_files[@]}"
-check clang-tidy ${#c_files[@]} tidy "${c_files[@]}"
+check clang-tidy ${#c_files[@]} tests/style/tidy.sh "${c_files[@]}"
 check flake8 ${#python_files[@]} flake8 --max-line-length 100 "${python_files[@]}"
 check mypy ${#typed_files[@]} mypy --disallow-untyped-defs --ignore-missing-imports \
     --scripts-are-modules --no-error-summary --cache-dir build/mypy "${typed_files[@]}"

@@ -5,7 +5,12 @@
 load ../helpers
 
 check=$PWD/tests/release/check.sh
+keep_ci=$PWD/tests/release/keep_ci.sh
 long_runs=tests/laws/long_runs.py
+
+commit() {
+    git -c user.name=nines -c user.email=nines@example.org commit -q --allow-empty -m "$1"
+}
 
 # repository VERSION: makes one with a single commit, and enters it.
 repository() {
@@ -15,7 +20,7 @@ repository() {
     echo /build/ >.gitignore
     git init -q
     git add .
-    git -c user.name=nines -c user.email=nines@example.org commit -q -m "A release"
+    commit "A release"
 }
 
 results() {
@@ -93,4 +98,58 @@ results() {
     echo 'ok 2 with SARIF_SCHEMA # skip helm is not installed' >>"$t/b.bats.tap"
     run tests/release/skips.sh "$t" SARIF_SCHEMA
     [[ $status = 1 && $output = *"helm is not installed" ]]
+}
+
+@test "the release check keeps each green part for the same commit, but always builds" {
+    repository 0.12.0
+    parts=$(printf '%s\n' 'build echo b >>build/ran' 'first echo 1 >>build/ran' \
+        'second echo 2 >>build/ran; test -e build/mended')
+    run "$check" <(echo "$parts")
+    [ "$(results)" = "build green first green second RED all RED" ]
+    touch build/mended
+    run "$check" <(echo "$parts")
+    [ "$(results)" = "build green first green second green all green" ]
+    [ "$(xargs <build/ran)" = "b 1 2 b 2" ]
+    commit "A mend"
+    "$check" <(echo "$parts")
+    [ "$(xargs <build/ran)" = "b 1 2 b 2 b 1 2" ]
+}
+
+@test "no part is kept after a failed build or a changed file" {
+    repository 0.12.0
+    for fault in 'build false' 'writer echo >>.gitignore'; do
+        run "$check" <(printf '%s\n' "$fault" 'later git checkout .gitignore')
+        [[ $(results) = *"RED later green all RED" ]]
+        run "$check" <(echo 'later false')
+        [ "$(results)" = "later RED all RED" ]
+    done
+}
+
+# ci COMMAND...: stands in for a green .ci/run of 35 minutes, during which the command runs.
+ci() {
+    local began_at
+
+    began_at=$("$keep_ci")
+    mkdir -p build/release/logs
+    echo 'ok 1 it runs' >build/release/logs/a.bats.tap
+    "$@"
+    "$keep_ci" "$began_at" 2100
+    rm -r build/release
+}
+
+@test "the release check accepts CI's result, but only that of a whole run on the same commit" {
+    unset ONLY RECORD ACCEPT SANITIZED VARIANT MAKEFLAGS
+    repository 0.12.0
+    ONLY=lint ci true
+    ci sed -i 's/$/ # skip helm is not installed/' build/release/logs/a.bats.tap
+    ci touch new.c
+    ci rm new.c
+    ci commit "A change during the run"
+    mkdir build/release
+    ci true
+    [ ! -e build/green ]
+    ci true
+    run "$check" <(echo 'ci false')
+    [ "$status" = 0 ]
+    grep -E '^ci +green +35:00$' <<<"$output"
 }

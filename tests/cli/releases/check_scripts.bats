@@ -1,0 +1,88 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The scripts that choose and order the tests, and the cache of clang-tidy.
+
+load ../helpers
+
+root=$PWD
+
+setup() {
+    unset ONLY SLOW_TESTS
+    cd "$BATS_TEST_TMPDIR" || return
+    cp "$root/tests/choose.py" .
+}
+
+# suite FILE NAME...: writes a file of empty tests.
+suite() {
+    printf '@test "%s" {\n}\n' "${@:2}" >"$1"
+}
+
+@test "the list of slow tests keeps their seconds, and the quick run leaves them out" {
+    suite a.bats quick "1.5 times as slow" "added by hand"
+    printf '%s\n' 'ok 1 quick in 30ms' 'ok 2 1.5 times as slow in 12340ms' >a.bats.tap
+    echo 'ok - raft::elects  (102.50s)' >unit.tap
+    ./choose.py --slow a.bats.tap unit.tap >slow.txt
+    diff <(grep -v '^#' slow.txt) <(printf '%s\n' ' 12.3 a.bats 1.5 times as slow' '102.5 unit raft/elects')
+    echo 'a.bats added by hand' >>slow.txt
+    [ "$(./choose.py a.bats)" = '^(quick)$' ]
+    [ "$(SLOW_TESTS=1 ./choose.py a.bats)" = . ]
+}
+
+@test "the files whose chosen tests take longest start first" {
+    suite a.bats one two three
+    suite b.bats one two
+    suite c.bats one
+    suite d.bats one two
+    printf '%s\n' 'b.bats one' ' 50.0 c.bats one' ' 30.0 d.bats one' ' 30.0 d.bats two' >slow.txt
+    [ "$(SLOW_TESTS=1 ./choose.py --order {a,b,c,d}.bats | xargs)" = "d.bats c.bats b.bats a.bats" ]
+    [ "$(./choose.py --order {c,b,a}.bats | xargs)" = "a.bats b.bats c.bats" ]
+}
+
+# Enters a project whose one finding a comment hides. The real clang-tidy logs its calls.
+project() {
+    command -v clang clang-tidy | grep -c . | grep -qx 2 || skip "make deps-check installs clang-tidy"
+    mkdir bin clone
+    cat >bin/clang-tidy <<SCRIPT
+#!/bin/sh
+if [ "\$1" = --version ]; then echo "\$VERSION"; exit; fi
+echo call >>"$PWD/calls"
+exec "$(command -v clang-tidy)" "\$@"
+SCRIPT
+    chmod +x bin/clang-tidy
+    export PATH=$PWD/bin:$PATH XDG_CACHE_HOME=$PWD/cache TIDY_FLAGS=-I. VERSION=14
+    cd clone || return
+    echo "{Checks: '-*,bugprone-macro-parentheses', WarningsAsErrors: '*'}" >.clang-tidy
+    echo 'int f(void);' >a.h
+    printf '%s\n' '#include "a.h"' '#define TWICE(x) 2 * x /* NOLINT */' >a.c
+}
+
+# passes_after N: a.c passes, and clang-tidy has now analysed it N times.
+passes_after() {
+    "$root/tests/style/tidy.sh" a.c
+    [ "$(wc -l <../calls)" = "$1" ]
+}
+
+@test "clang-tidy skips a file in any clone, until its headers, flags, checks or version change" {
+    project
+    passes_after 1
+    cp -r . ../other
+    cd ../other
+    passes_after 1
+    echo 'int g(void);' >>a.h
+    passes_after 2
+    TIDY_FLAGS='-I. -DOTHER' passes_after 3
+    VERSION=15 passes_after 4
+    sed -i 's/macro-parentheses/*/' .clang-tidy
+    passes_after 5
+}
+
+@test "a finding that a comment hid is reported each time, and clang-tidy needs no cache" {
+    project
+    XDG_CACHE_HOME=$PWD/a.h passes_after 1
+    passes_after 2
+    sed -i s/NOLINT/double/ a.c
+    for _ in 1 2; do
+        run "$root/tests/style/tidy.sh" a.c
+        [[ $status != 0 && $output = *bugprone-macro-parentheses* ]]
+    done
+}
