@@ -185,9 +185,9 @@ static json_t *case_json(const struct ha_fleet_case *c,
     json_t *out = json_pack(
         "{s:i, s:i, s:b, s:o, s:i, s:f}", "virtual_clusters", (int)c->n_wanted,
         "placed", (int)c->n_placed, "passes",
-        c->reserves.standing.lack == HA_LACKS_NOTHING && !c->capacity.is_load_unknown,
-        "reserves", cli_reserves_json(&c->reserves), "nodes",
-        (int)c->capacity.today.n_nodes, "usd_per_month", c->capacity.today_usd_month);
+        ha_capacity_passes(&c->capacity, 1) && !c->capacity.is_load_unknown, "reserves",
+        cli_reserves_json(&c->reserves), "nodes", (int)c->capacity.today.n_nodes,
+        "usd_per_month", c->capacity.today_usd_month);
 
     cli_capacity_json(out, &c->capacity);
     if (c->n_parts == 0) {

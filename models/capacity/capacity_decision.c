@@ -133,7 +133,7 @@ static void list_rows(struct ha_capacity_decision *d, struct sim_arena *arena)
                 ha_tenants_words(arena, &c->capacity.today, c->capacity.n_tenants);
 
             d->passes &= v->is_implied || c->capacity.is_load_unknown ||
-                         c->capacity.today.lack == HA_LACKS_NOTHING;
+                         ha_capacity_passes(&c->capacity, 1);
             if (c->capacity.is_partial && d->n > 0) {
                 return;
             }
@@ -143,7 +143,8 @@ static void list_rows(struct ha_capacity_decision *d, struct sim_arena *arena)
                 d->row[d->n - 1].is_current = false;
             } else if (c == ha_fleet_largest(v)) {
                 add_row(d, v->title != NULL ? v->title : load, v->number, v, c);
-                d->passes &= v->is_implied || d->row[d->n - 1].lacking == NULL;
+                d->passes &= v->is_implied || d->row[d->n - 1].point == NULL ||
+                             ha_capacity_passes(v->growth->point, v->growth->n_points);
             }
         }
     }
@@ -227,14 +228,20 @@ static int grade_of(const struct ha_alternative *row)
     return row->size.n == 0 ? 0 : 1 + !row->size.lacks_zones + row->size.is_tolerant;
 }
 
+/* Can one failure take down the cluster's own control plane? */
+static bool loses_control(const struct ha_standing *s)
+{
+    return s->control_loss == HA_RESERVE_ZONE ||
+           (s->control_loss == HA_RESERVE_NODE && s->n_control_nodes == 1);
+}
+
 const char *ha_capacity_objection(const struct ha_capacity_decision *d,
                                   const struct ha_alternative *row)
 {
     const struct ha_capacity *today = d->focus->c;
 
     if (grade_of(row) < grade_of(d->chosen) ||
-        (row->c->today.control_loss != HA_RESERVE_FIT &&
-         today->today.control_loss == HA_RESERVE_FIT &&
+        (loses_control(&row->c->today) && !loses_control(&today->today) &&
          row->c->today.n_zones < today->today.n_zones)) {
         return "would not prevent an outage";
     }

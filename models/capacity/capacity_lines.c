@@ -14,7 +14,7 @@
 #include "models/text/printable.h"
 #include "sim/check.h"
 
-#define MOST_LINES (27 + HA_MOST_POOLS) /* without the warnings of the input */
+#define MOST_LINES (28 + HA_MOST_POOLS) /* without the warnings of the input */
 
 #define SMALLER_FRAC 0.9 /* Types of one size differ by less, in what they reserve. */
 
@@ -226,6 +226,11 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
 
         /* A slide does not warn of the shortage that its order mends. */
         ha_line_add_both(d, HA_IN_HEAD, d->order != NULL ? NULL : text, text);
+    }
+    if (d->passes && d->lacking != NULL && d->lacking->lacking->spills) {
+        ha_line_add(d, HA_IN_HEAD,
+                    "Without more nodes, the cluster passes only if pods can move to "
+                    "other pools.");
     }
     if (d->focus->c->is_load_unknown) {
         ha_line_add_both(

@@ -175,8 +175,10 @@ static void note_usage(struct noter *n)
     const char *rules = "have no rules but their pool";
 
     for (uint32_t i = 0; i < c->pools->n; i++) {
-        rules =
-            c->use[i].is_shared ? "can move between pools with equal taints" : rules;
+        if (c->use[i].is_shared) {
+            rules = n->c->fleet.has_fences ? "move only between equal node groups"
+                                           : "can move between pools with equal taints";
+        }
     }
     if (c->pools->n > 1 && n->design->host.has_requests) {
         note(n, ASSUMED("the stated load fills all pools equally"), NULL);
@@ -184,9 +186,8 @@ static void note_usage(struct noter *n)
 
     note(n,
          n->c->n_parts > 0 ? HA_ASSUMED : ASSUMED("pods are %s, and %s", size, rules),
-         TEXT("the host's usage is taken as %s pods of priority 0 that can run on any "
-              "node with the taints of their own",
-              size));
+         TEXT("the host's usage is taken as %s pods of priority 0 that %s", size,
+              rules));
 }
 
 static void note_dump(struct noter *n, const struct ha_other_pods *dump)

@@ -144,6 +144,14 @@ uint32_t ha_capacity_added(const struct ha_capacity *c, uint32_t pool)
                : 0;
 }
 
+bool ha_capacity_passes(const struct ha_capacity *c, uint32_t n)
+{
+    while (n > 0 && (c[n - 1].today.lack == HA_LACKS_NOTHING || c[n - 1].spills)) {
+        n--;
+    }
+    return n == 0;
+}
+
 bool ha_capacity_is_short(const struct ha_capacity *c)
 {
     const struct ha_nodes_needed *needed = ha_capacity_order(c);

@@ -126,6 +126,9 @@ struct ha_capacity {
     /* If today's nodes pass only because an autoscaler adds more, this is the smallest
      * failure that needs it. Otherwise it is HA_RESERVE_FIT. */
     enum ha_reserve autoscaled;
+    /* True if `today` lacks something, but would not if a stated load could use the
+     * other pools. Nobody has said that it cannot, so the cluster passes. */
+    bool spills;
     /* Bit i is set if the order leaves leader i as it is only because of its
      * autoscaler. */
     uint64_t left_to_autoscaler;
@@ -195,6 +198,9 @@ enum ha_reserve ha_capacity_setting(const struct ha_capacity *capacity, uint32_t
 
 /* Returns how many nodes a pool must gain to reach the size of ha_capacity_order. */
 uint32_t ha_capacity_added(const struct ha_capacity *capacity, uint32_t pool);
+
+/* Returns true if today's cluster passes with each of n loads, for the exit code. */
+bool ha_capacity_passes(const struct ha_capacity *capacity, uint32_t n);
 
 /* Returns true if today's cluster lacks headroom, and more nodes would fix that. */
 bool ha_capacity_is_short(const struct ha_capacity *capacity);

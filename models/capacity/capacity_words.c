@@ -127,12 +127,16 @@ static const char *carry_words(struct sim_arena *arena, const struct ha_standing
 
 const char *ha_control_loss_words(struct sim_arena *arena, const struct ha_standing *s)
 {
+    const struct ha_standing failure = {.n_spare = s->n_control_nodes};
+
     if (s->control_loss == HA_RESERVE_FIT) {
         return NULL;
     }
-    return TEXT(
-        "A %s can take down the cluster's own control plane. No pod is replaced then.",
-        s->control_loss == HA_RESERVE_NODE ? "node failure" : "zone outage");
+    return ha_sentence_of(
+        arena,
+        TEXT(
+            "%s can take down the cluster's own control plane. No pod is replaced then",
+            ha_reserve_failure(arena, &failure, s->control_loss)));
 }
 
 const char *ha_kept_free_words(struct sim_arena *arena, double margin_frac)

@@ -15,6 +15,7 @@
 
 #include "models/capacity/shared_pods.h"
 #include "models/design/fingerprint.h"
+#include "models/design/load_pools.h"
 #include "models/design/node_edit.h"
 #include "models/scheduler/moved_pods.h"
 #include "models/text/printable.h"
@@ -132,6 +133,12 @@ static bool states_maximum(const struct ha_design *design, const struct ha_pool 
     return most > 0 || has_max_nodes(design, p);
 }
 
+bool ha_pools_are_alike(const struct ha_pool *a, const struct ha_pool *b)
+{
+    return a->kind == b->kind &&
+           strcmp(ha_load_pool(a->node), ha_load_pool(b->node)) == 0;
+}
+
 /* Gives pool i its name and its leader, which both depend on the other pools. */
 static void relate(struct ha_pools *all, uint32_t i)
 {
@@ -146,7 +153,7 @@ static void relate(struct ha_pools *all, uint32_t i)
         if (k != i && strcmp(ha_node_pool(other->node), name) == 0) {
             p->name = p->node->name;
         }
-        if (k < p->leader && other->leader == k && other->kind == p->kind &&
+        if (k < p->leader && other->leader == k && ha_pools_are_alike(other, p) &&
             other->node->is_worker == p->node->is_worker &&
             (other->zones & p->zones) == 0 && strcmp(other->type, p->type) == 0) {
             p->leader = k;

@@ -63,6 +63,9 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
  * that a whatIf setting has added. */
 uint32_t ha_pools_find(const struct ha_pools *pools, const struct ha_host_node *node);
 
+/* Could a stated load move between two pools? */
+bool ha_pools_are_alike(const struct ha_pool *a, const struct ha_pool *b);
+
 /* Counts the zones in which a pool can have nodes. */
 uint32_t ha_pool_n_zones(const struct ha_pool *pool);
 

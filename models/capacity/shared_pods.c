@@ -48,8 +48,9 @@ static bool count_pod(struct relations *r, struct ha_fleet *f,
     return !has_choice;
 }
 
-/* Without any pods, only taints and selectors tell which pools would share them. */
-static void find_mates(struct relations *r, uint32_t own, bool has_pods)
+/* Without any pods, only the nodes tell which pools would share them. Tenants are not kept in a load pool. */
+static void find_mates(struct relations *r, uint32_t own, bool has_pods,
+                       bool has_tenants)
 {
     const struct ha_pool *pool = r->pools->pool;
     struct ha_pool_use *use = &r->use[own];
@@ -57,6 +58,7 @@ static void find_mates(struct relations *r, uint32_t own, bool has_pods)
     use->mates = use->span = HA_BIT_OF(own);
     for (uint32_t i = 0; i <= r->pools->n; i++) {
         if (i < r->pools->n && pool[i].kind == pool[own].kind &&
+            (has_tenants || ha_pools_are_alike(&pool[i], &pool[own])) &&
             (!has_pods || (r->use[i].is_shared && use->is_shared))) {
             use->mates |= HA_BIT_OF(i);
         }
@@ -78,7 +80,7 @@ static bool are_linked(const struct relations *r, uint32_t a, uint32_t b)
         (r->use[a].has_tenants && r->use[b].has_tenants)) {
         return true;
     }
-    if (is_pool && (pool[a].kind == pool[b].kind || pool[b].leader == a)) {
+    if (is_pool && (ha_pools_are_alike(&pool[a], &pool[b]) || pool[b].leader == a)) {
         return true;
     }
     return a == 0 && (!is_pool || (r->sample[pool[b].leader] == NO_NODE &&
@@ -132,7 +134,7 @@ const bool *ha_pools_relate(struct ha_pool_use *use, const struct ha_pools *pool
     for (uint32_t i = 0; i < pools->n; i++) {
         const uint32_t own = pools->pool[i].leader;
 
-        find_mates(&r, own, n_pods > 0);
+        find_mates(&r, own, n_pods > 0, !f->is_plain);
         use[i].mates = use[own].mates;
         use[i].span = use[own].span;
     }

@@ -26,6 +26,7 @@
 #include "models/design/listed_pods.h"
 #include "models/design/disks.h"
 #include "models/design/fields.h"
+#include "models/design/load_pools.h"
 #include "models/design/object_order.h"
 #include "models/design/storage_drivers.h"
 #include "models/text/suggest.h"
@@ -461,6 +462,10 @@ static int read_and_reshape_nodes(struct ha_host_reader *r)
     }
     ha_host_mark_workers(r);
     ha_host_count_workers(r->in.arena, r->out);
+    /* Only the commands that count nodes read them by name. */
+    if (r->objects->is_by_name && ha_yaml_count(r->objects->pods) == 0) {
+        ha_host_divide_load(r);
+    }
     code = ha_host_add_requests(r);
     code = code != 0 ? code : ha_host_apply_what_if(r);
     r->out->others = code == 0 ? ha_other_pods_read(r) : NULL;

@@ -8,7 +8,7 @@
  *
  *   open     Each node becomes a row. The rows are sorted into sets: set 0 has the
  *            workers, and each other pool (host_pools.c) has a set. What other pods
- *            request is summed for each set.
+ *            request is summed for each set, or for each of its load pools (load_pools.c).
  *   change   host_what_if.c adds, removes and resizes rows.
  *   close    If a set has changed, its sum is spread over its nodes in proportion to
  *            their size. The load of a set without nodes goes to the workers. Then the
@@ -28,6 +28,7 @@
 #include <stdlib.h>
 
 #include "models/design/fingerprint.h"
+#include "models/design/load_pools.h"
 #include "models/design/node_edit.h"
 #include "sim/check.h"
 #include "sim/memory.h"
@@ -70,7 +71,7 @@ static void count_load(struct ha_shaper *s, struct ha_node_row *row)
         ha_host_node_amounts(&row->node, is_snapshot ? "usedNow" : "used");
     const struct ha_node_usage overhead = ha_host_node_amounts(&row->node, "overhead");
     const struct ha_node_usage mobile = ha_host_node_amounts(&row->node, "mobile");
-    struct ha_shared_load *load = &s->load[row->set];
+    struct ha_shared_load *load = &s->load[row->load];
 
     for (int k = 0; k < HA_HOST_RESOURCES; k++) {
         load->mobile.amount[k] += mobile.amount[k];
@@ -90,8 +91,11 @@ static void read_rows(struct ha_shaper *s)
 {
     const struct ha_host *host = s->host;
     struct ha_intern pools; /* other than that of the workers */
+    struct ha_intern loads;
 
     ha_intern_init(&pools, s->arena);
+    ha_intern_init(&loads, s->arena);
+    (void)ha_intern_text(&loads, "0 ");
     for (; s->n_groups < host->n_groups; s->n_groups++) {
         const struct ha_node_group *g = &host->group[s->n_groups];
 
@@ -125,11 +129,14 @@ static void read_rows(struct ha_shaper *s)
                 .is_down = is_down,
                 .is_spot = ha_kube_is_spot(node->object)});
 
+        row->load = ha_intern_text(
+            &loads, sim_arena_printf(s->arena, "%u %s", row->set, ha_load_pool(node)));
         if (!is_spare) {
             count_load(s, row);
         }
     }
     s->n_sets = pools.n + 1;
+    s->n_loads = loads.n;
 }
 
 static void find_pool_zones(struct ha_shaper *s)
@@ -149,7 +156,7 @@ static void find_pool_zones(struct ha_shaper *s)
 
 void ha_shaper_changed(struct ha_shaper *s, const struct ha_node_row *row)
 {
-    s->load[row->set].has_moved = s->is_changed = true;
+    s->load[row->load].has_moved = s->is_changed = true;
 }
 
 /* Gives a row a new machine: one that is Ready, and has no Pods but its overhead. */
@@ -166,7 +173,7 @@ void ha_shaper_resized(struct ha_shaper *s, struct ha_node_row *row)
     /* listed_pods.c finds the Pods of this node by the text. */
     (void)ha_intern_text(s->removed,
                          sim_arena_printf(s->arena, "%s resized", row->node.name));
-    s->load[row->set].has_lost_nodes = true;
+    s->load[row->load].has_lost_nodes = true;
     renew(s, row);
 }
 
@@ -182,7 +189,7 @@ void ha_shaper_remove(struct ha_shaper *s, struct ha_node_row *row)
                              sim_arena_printf(s->arena, "%s in %s", row->node.name,
                                               s->host->zone[row->node.zone].name));
         ha_shaper_changed(s, row);
-        s->load[row->set].has_lost_nodes = true;
+        s->load[row->load].has_lost_nodes = true;
         row->is_absent = true;
         s->n_present--;
         group->count -= row->node.group != 0;
@@ -214,7 +221,7 @@ bool ha_shaper_copy(struct ha_shaper *s, struct ha_node_row like, uint32_t group
     /* A copy is empty, and so the first node to be removed again. */
     like.used = (struct ha_node_usage){{0}};
     /* The first node of an empty pool must not bring the `usage` of its pattern. */
-    s->load[like.set].is_known |= ha_yaml_at(like.node.object, "status.used") != NULL;
+    s->load[like.load].is_known |= ha_yaml_at(like.node.object, "status.used") != NULL;
     renew(s, ha_shaper_add(s, &like));
     return true;
 }
@@ -242,7 +249,7 @@ static double free_of(const struct ha_node_row *row, int k)
  * rounded as a running total, so that the nodes have exactly the sum. */
 static void give_load(struct ha_shaper *s, struct ha_node_row *row)
 {
-    struct ha_shared_load *load = &s->load[row->set];
+    struct ha_shared_load *load = &s->load[row->load];
     struct ha_node_usage usual = ha_host_node_amounts(&row->node, "overhead");
     struct ha_node_usage now = usual;
     struct ha_node_usage mobile = row->kept_mobile;
@@ -274,9 +281,11 @@ static void give_load(struct ha_shaper *s, struct ha_node_row *row)
  * spreads the load of the sets that have changed. */
 static void spread_load(struct ha_shaper *s)
 {
+    struct ha_shared_load *heir = s->load; /* It belongs to workers that remain. */
+
     s->host->lacks = s->load->has_moved ? NULL : s->host->lacks;
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-        struct ha_shared_load *load = &s->load[row->set];
+        struct ha_shared_load *load = &s->load[row->load];
 
         for (int k = 0; k < HA_HOST_RESOURCES && !row->is_absent; k++) {
             load->room[k] += room_of(row, k);
@@ -284,18 +293,19 @@ static void spread_load(struct ha_shaper *s)
             load->kept[k] += (double)row->kept.amount[k];
             load->mobile.amount[k] -= row->kept_mobile.amount[k];
             load->has_nodes = true;
+            heir = row->set == 0 && !heir->has_nodes ? load : heir;
         }
     }
-    for (const struct ha_shared_load *other = s->load + 1; other < s->load + s->n_sets;
+    for (const struct ha_shared_load *other = s->load; other < s->load + s->n_loads;
          other++) {
         for (int k = 0; k < HA_HOST_RESOURCES && !other->has_nodes && other->is_known;
              k++) {
-            s->load->sum[k] += other->sum[k];
-            s->load->has_moved = s->load->is_known = s->load->has_lost_nodes = true;
+            heir->sum[k] += other->sum[k];
+            heir->has_moved = heir->is_known = heir->has_lost_nodes = true;
         }
     }
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-        const struct ha_shared_load *load = &s->load[row->set];
+        const struct ha_shared_load *load = &s->load[row->load];
 
         if (load->has_moved && load->is_known && load->has_nodes) {
             give_load(s, row);

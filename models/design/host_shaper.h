@@ -8,9 +8,10 @@
 /* One node of the host. */
 struct ha_node_row {
     struct ha_host_node node;
-    uint32_t order, rank;      /* its place among all rows, and in its group */
-    uint32_t set;              /* the nodes that share a load; 0: the workers */
-    uint64_t pool_zones;       /* a bit for each zone that its pool has today */
+    uint32_t order, rank; /* its place among all rows, and in its group */
+    uint32_t set;         /* the nodes that the same pods may use; 0: the workers */
+    uint32_t load;        /* the nodes of its set that share a load (load_pools.c) */
+    uint64_t pool_zones;  /* a bit for each zone that its pool has today */
     struct ha_node_usage used; /* what other pods request of it */
     int64_t fill;   /* of that, the resource that its zone has least to spare of */
     bool is_absent; /* removed, or only a pattern for new nodes */
@@ -36,7 +37,8 @@ struct ha_shaper {
     uint32_t n_rows, n_present, n_groups, n_sets; /* n_present: rows not absent */
     struct ha_node_row *row;
     struct ha_row_group *group;
-    struct ha_shared_load *load; /* by set */
+    uint32_t n_loads;
+    struct ha_shared_load *load; /* The first is that of the first workers. */
     struct ha_intern *removed;   /* names of nodes and zones */
     bool is_changed;
 };

@@ -286,7 +286,7 @@ static void set_max_nodes(struct ha_shaper *s, uint32_t zone, uint32_t max)
 }
 
 /* Lists the nodes of a row's pool in a zone. Some clusters have a node group for each
- * zone. So in a zone that lacks the pool, a pool of its set and type stands in for it,
+ * zone. So in a zone that lacks the pool, a pool of its load and type stands in for it,
  * if the two share no zone. */
 static struct zone_workers find_pool(struct ha_shaper *s, uint32_t zone,
                                      const struct ha_node_row *named)
@@ -296,7 +296,7 @@ static struct zone_workers find_pool(struct ha_shaper *s, uint32_t zone,
 
     for (const struct ha_node_row *row = s->row;
          z.commonest == NULL && row < s->row + s->n_rows; row++) {
-        if (row->set == named->set && row->node.zone == zone &&
+        if (row->load == named->load && row->node.zone == zone &&
             (row->pool_zones & named->pool_zones) == 0 &&
             strcmp(ha_node_type(row->node.object), ha_node_type(named->node.object)) ==
                 0) {

@@ -19,6 +19,8 @@
 
 #include <string.h>
 
+#include "models/design/load_pools.h"
+#include "models/design/node_edit.h"
 #include "models/fleet/fleet_loss.h"
 #include "models/kube/kube_delays.h"
 #include "models/scheduler/moved_pods.h"
@@ -63,10 +65,15 @@ static bool has_autoscaler(const struct ha_host *host)
 }
 
 /* The node with only its overhead. The fleet adds the rest of its usage as pods. */
-static struct ha_host_node emptied(struct sim_arena *arena, struct ha_host_node node)
+static struct ha_host_node emptied(struct ha_fleet *f, struct ha_host_node node)
 {
+    struct sim_arena *arena = &f->arena;
+
     node.object = node.bare != NULL ? node.bare : node.object;
     node.bare = NULL;
+    if (f->has_fences) {
+        ha_node_set_label(arena, &node, HA_FENCE_LABEL, ha_load_pool(&node));
+    }
     if (ha_yaml_at(node.object, "status.used") != NULL) {
         struct ha_yaml *object = ha_yaml_share_map(arena, node.object);
         struct ha_yaml *status =
@@ -87,9 +94,10 @@ static struct ha_host_node emptied(struct sim_arena *arena, struct ha_host_node 
 
 /* A copy of the design on empty nodes. With `grows`, the nodes of the autoscaler follow
  * the others. The copy shares the memory of the design. */
-static const struct ha_design *on_empty_host(struct sim_arena *arena,
+static const struct ha_design *on_empty_host(struct ha_fleet *f,
                                              const struct ha_design *design, bool grows)
 {
+    struct sim_arena *arena = &f->arena;
     const struct ha_host *host = &design->host;
     struct ha_design *copy = sim_arena_alloc(arena, sizeof(*copy));
     uint32_t *n_added = sim_arena_calloc(arena, host->n_groups, sizeof(*n_added));
@@ -99,13 +107,13 @@ static const struct ha_design *on_empty_host(struct sim_arena *arena,
     to->node =
         sim_arena_calloc(arena, host->n_nodes + host->n_spares, sizeof(*to->node));
     for (uint32_t n = 0; n < host->n_nodes; n++) {
-        to->node[n] = emptied(arena, host->node[n]);
+        to->node[n] = emptied(f, host->node[n]);
     }
     for (uint32_t i = 0; grows && i < host->n_spares; i++) {
         const uint32_t g = host->spare[i].group;
 
         if (host->group[g].count + n_added[g]++ < host->group[g].max) {
-            to->node[to->n_nodes++] = emptied(arena, host->spare[i]);
+            to->node[to->n_nodes++] = emptied(f, host->spare[i]);
         }
     }
     return copy;
@@ -195,15 +203,15 @@ static int open_kind(struct ha_fleet *f, const struct ha_design *design,
     }
     const struct ha_sched_options options = {design->host.k8s_minor, false};
     struct ha_fleet_kind *kind = &f->kind[f->n_kinds++];
-    int code = ha_tenant_open(&kind->tenant, &f->arena,
-                              on_empty_host(&f->arena, design, false), &options, err);
+    int code = ha_tenant_open(&kind->tenant, &f->arena, on_empty_host(f, design, false),
+                              &options, err);
 
     kind->growing = &kind->tenant;
     if (code == 0 && f->scale_up_s >= 0) {
         struct ha_tenant *growing = sim_arena_calloc(&f->arena, 1, sizeof(*growing));
 
-        code = ha_tenant_open(growing, &f->arena,
-                              on_empty_host(&f->arena, design, true), &options, err);
+        code = ha_tenant_open(growing, &f->arena, on_empty_host(f, design, true),
+                              &options, err);
         kind->growing = growing;
     }
     if (code != 0) {
@@ -379,6 +387,11 @@ static int place_once(struct ha_fleet *f, struct ha_fleet_order o, uint32_t atte
     f->n_nodes = design[0]->host.n_nodes;
     f->load_frac = o.load_frac;
     f->is_ignored = o.is_ignored;
+    for (uint32_t i = 0; i < f->n_nodes + design[0]->host.n_spares && !o.may_spill;
+         i++) {
+        f->has_fences |= design[0]->host.has_usage &&
+                         *ha_load_pool(ha_host_node_at(&design[0]->host, i)) != '\0';
+    }
     f->scale_up_s =
         has_autoscaler(&design[0]->host) ? ha_kube_scale_up_s(&design[0]->catalog) : -1;
     for (uint32_t i = 0; i < o.n_designs && code == 0; i++) {
@@ -423,8 +436,14 @@ int ha_fleet_place(struct ha_fleet *f, uint32_t n_designs,
                    const struct ha_design *const *design, const uint32_t *n_wanted,
                    uint64_t seed, struct sim_err *err)
 {
-    const struct ha_fleet_order order = {
-        n_designs, design, design, n_wanted, 1, seed, .reserve = HA_RESERVE_ZONE};
+    const struct ha_fleet_order order = {n_designs,
+                                         design,
+                                         design,
+                                         n_wanted,
+                                         1,
+                                         seed,
+                                         .may_spill = true,
+                                         .reserve = HA_RESERVE_ZONE};
 
     return ha_fleet_place_order(f, order, err);
 }

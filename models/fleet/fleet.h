@@ -66,6 +66,7 @@ struct ha_fleet_order {
     uint64_t seed;
     bool has_tenants; /* The host has some, even if this order wants none. */
     bool is_fresh;    /* A dump's Pods are placed afresh, even if they could stay. */
+    bool may_spill;   /* A stated load may leave its load pool (load_pools.h). */
     /* By node: true if its usage is left out. NULL leaves out nothing. */
     const bool *is_ignored;
     /* The failure in which fresh placements are compared. Without one, the first is
@@ -111,6 +112,7 @@ struct ha_fleet {
      * (0) or with its zone (1). It is known once that loss has been played. */
     int64_t (*staying)[2][HA_SCHED_N_RESOURCES];
     bool is_plain;   /* The host has no virtual clusters. */
+    bool has_fences; /* A stated load is kept from nodes that its taints allow. */
     bool needs_luck; /* Large Pods were placed afresh, so their order may decide. */
     /* The pods of node n are pod[first_pod[n]] to pod[first_pod[n + 1] - 1]. */
     struct ha_fleet_pod *pod;

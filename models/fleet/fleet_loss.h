@@ -92,6 +92,7 @@ struct ha_standing {
     /* The least failure that takes half of the host's own control plane nodes; or
      * HA_RESERVE_FIT. All counts assume that pods are still replaced then. */
     enum ha_reserve control_loss;
+    uint32_t n_control_nodes; /* If that is a loss of nodes: 1, or else n_spare. */
     bool is_for_drain; /* only a drain lacks the room, and a failure of that node not */
     uint32_t n_nodes;  /* without an installer's dedicated servers */
     uint32_t n_zones;  /* that have nodes, or into which a pool can grow */

@@ -97,7 +97,8 @@ static const struct ranked_node *rank_nodes(struct ha_fleet *f, bool by_size)
 }
 
 /* Marks the failed node, and the first n - 1 others of `rank` that have its taints:
- * before all those in its zone, or before all those elsewhere. */
+ * before all those in its zone, or before all those elsewhere. Tenants cross
+ * fences, so if a fenced pool has too few nodes, a third round takes any others. */
 static void mark_lost(const struct ha_fleet *f, const struct ha_reserves *r,
                       const struct ranked_node *rank, uint32_t failed, bool in_its_zone,
                       bool *is_lost)
@@ -105,15 +106,17 @@ static void mark_lost(const struct ha_fleet *f, const struct ha_reserves *r,
     const struct ha_fleet_kind *kind = &f->kind[0];
     const struct ha_host_node *node = kind->tenant.design->host.node;
     const uint32_t class = ha_sched_taint_class(kind->tenant.sched, failed);
+    const uint32_t n_rounds = f->has_fences && !f->is_plain ? 3 : 2;
     uint32_t n = r->standing.n_spare - 1;
 
     memset(is_lost, 0, f->n_nodes * sizeof(*is_lost));
     is_lost[failed] = true;
-    for (uint32_t i = 0; i < 2 * f->n_nodes && n > 0; i++) {
+    for (uint32_t i = 0; i < n_rounds * f->n_nodes && n > 0; i++) {
         const uint32_t at = rank[i % f->n_nodes].node;
 
         if (!is_lost[at] &&
-            ha_sched_is_open(kind->tenant.sched, kind->state, at, class) &&
+            ha_sched_is_open(kind->tenant.sched, kind->state, at,
+                             i < 2 * f->n_nodes ? class : HA_SCHED_UNTAINTED) &&
             (i >= f->n_nodes || (node[at].zone == node[failed].zone) == in_its_zone)) {
             is_lost[at] = true;
             n--;
@@ -223,17 +226,20 @@ static void inherit(struct ha_reserves *r, enum ha_reserve which)
     r->large[which] = r->large[which - 1];
 }
 
-/* A managed cluster lists no control plane nodes. */
-static enum ha_reserve find_control_loss(const struct ha_host *host,
-                                         enum ha_reserve aim)
+/* One failure comes before several, because it is likelier. A managed cluster lists no
+ * control plane nodes. */
+static void find_control_loss(struct ha_standing *s, const struct ha_host *host)
 {
-    if ((ha_duties_lost(host, 1, 0) & HA_DUTY_SERVER) != 0) {
-        return HA_RESERVE_NODE;
-    }
-    const bool fails_by_zone =
-        (ha_duties_lost(host, 0, HA_ANY_ZONES) & HA_DUTY_SERVER) != 0;
+    const bool fails_by_one = (ha_duties_lost(host, 1, 0) & HA_DUTY_SERVER) != 0;
 
-    return fails_by_zone && aim == HA_RESERVE_ZONE ? aim : HA_RESERVE_FIT;
+    s->n_control_nodes = fails_by_one ? 1 : s->n_spare;
+    if (!fails_by_one && s->aim == HA_RESERVE_ZONE &&
+        (ha_duties_lost(host, 0, HA_ANY_ZONES) & HA_DUTY_SERVER) != 0) {
+        s->control_loss = HA_RESERVE_ZONE;
+    } else if (fails_by_one || (s->n_spare > 1 && (ha_duties_lost(host, s->n_spare, 0) &
+                                                   HA_DUTY_SERVER) != 0)) {
+        s->control_loss = HA_RESERVE_NODE;
+    }
 }
 
 /* What is known of a fleet before any loss. */
@@ -256,7 +262,7 @@ static struct ha_standing describe(const struct ha_fleet *f)
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         s.n_nodes += !ha_node_is_dedicated(&design->host.node[n]);
     }
-    s.control_loss = find_control_loss(&design->host, s.aim);
+    find_control_loss(&s, &design->host);
     for (uint32_t k = 0; k < f->n_kinds; k++) {
         s.n_wanted += f->kind[k].n_wanted;
     }

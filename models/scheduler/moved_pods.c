@@ -19,6 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/load_pools.h"
 #include "models/design/node_edit.h"
 #include "models/scheduler/scheduler_internal.h"
 
@@ -90,8 +91,10 @@ void ha_sched_build_taint_classes(struct ha_sched_build *b)
         const struct ha_kube_node *node = &s->objects->node[n];
         const char *selection = ha_labels_get(&node->meta.labels, HA_SELECTION_LABEL);
         const char *text = selection != NULL ? selection : "";
+        const char *fence = ha_labels_get(&node->meta.labels, HA_FENCE_LABEL);
         bool is_untainted = true;
 
+        text = fence != NULL ? sim_arena_printf(b->arena, "%s/%s", text, fence) : text;
         for (uint32_t i = 0; i < node->n_taints; i++) {
             const struct ha_taint *taint = &node->taint[i];
 

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Decides which node groups share a stated load, such as "60% of each node".
+ *
+ * Such a load shows no selectors. But people create different node groups because their
+ * pods need them, so nodes in one group are no cure for a shortage in another. Each
+ * group therefore keeps its load, and only equal groups form one *load pool*. Groups
+ * are equal if they have one instance type, and either lie in different zones, or agree
+ * in their size, their usage and the labels that the user has given them.
+ *
+ * There are two exceptions. Untainted servers share the load of the first workers,
+ * because nobody buys servers for room. And whatIf.nodes sets one number for all
+ * workers, so it takes them as one pool.
+ *
+ * The result is a label, which the nodes that a what-if copies inherit.
+ */
+#include "models/design/load_pools.h"
+
+#include <string.h>
+
+#include "models/design/fingerprint.h"
+#include "models/design/node_edit.h"
+#include "models/text/shown_values.h"
+
+#define LOAD_POOL_LABEL "nines/load-pool"
+
+/* Labels with these prefixes say where a node is, and in which group. */
+#define SYSTEM_PREFIXES                                                                \
+    "topology.kubernetes.io|failure-domain.beta.kubernetes.io|nines|"                  \
+    "eks.amazonaws.com|alpha.eksctl.io"
+
+struct group {
+    const struct ha_host_node *node; /* It stands for all, and is a worker if any is. */
+    /* A bit for each of its zones. The first group of a load pool has those of all. */
+    uint64_t zones;
+    uint64_t taints, traits; /* These are fingerprints. */
+    uint32_t number;         /* Its load pool among those with its taints. */
+};
+
+const char *ha_load_pool(const struct ha_host_node *node)
+{
+    return ha_node_label(node->object, LOAD_POOL_LABEL);
+}
+
+/* Returns a fingerprint of a node's size, its usage and the user's labels. */
+static uint64_t traits_of(struct sim_arena *arena, const struct ha_host_node *node)
+{
+    const struct ha_yaml *labels = ha_yaml_at(node->object, "metadata.labels");
+    const char *naming = ha_node_pool_label(node->object);
+    const struct ha_node_usage amounts[] = {ha_node_capacity(node),
+                                            ha_host_node_load(*node)};
+    uint64_t traits = ha_fingerprint_bytes(amounts, sizeof(amounts));
+
+    for (uint32_t i = 0; labels != NULL && labels->kind == HA_YAML_MAP && i < labels->n;
+         i++) {
+        const struct ha_entry *label = &labels->entry[i];
+        char *key = sim_arena_strdup(arena, label->key);
+
+        if ((naming == NULL || strcmp(label->key, naming) != 0) &&
+            strcmp(key, "kubernetes.io/hostname") != 0 &&
+            !ha_is_among(strsep(&key, "/"), SYSTEM_PREFIXES)) {
+            traits += ha_fingerprint_bytes(label->key, strlen(label->key)) ^
+                      ha_fingerprint_tree(label->value);
+        }
+    }
+    return traits;
+}
+
+/* Puts a group into the first load pool that it is equal to, or else into a new one. */
+static void join(struct ha_host_reader *r, struct group *all, struct group *g)
+{
+    const bool joins_any =
+        g->node->is_worker && !ha_yaml_is_null(ha_yaml_at(r->tree, "whatIf.nodes"));
+
+    g->traits = traits_of(r->in.arena, g->node);
+    g->taints = g->node->is_worker
+                    ? 0
+                    : ha_fingerprint_tree(ha_yaml_at(g->node->object, "spec.taints"));
+    for (struct group *first = all; first < g && !joins_any; first++) {
+        if (first->taints != g->taints || first->number != g->number) {
+            continue;
+        }
+        if (strcmp(ha_node_type(first->node->object), ha_node_type(g->node->object)) ==
+                0 &&
+            (first->traits == g->traits || (first->zones & g->zones) == 0)) {
+            first->zones |= g->zones;
+            return;
+        }
+        g->number++;
+    }
+}
+
+void ha_host_divide_load(struct ha_host_reader *r)
+{
+    struct sim_arena *arena = r->in.arena;
+    const uint32_t n_all = r->out->n_nodes + r->out->n_spares;
+    struct group *all = sim_arena_calloc(arena, n_all, sizeof(*all));
+    struct ha_intern names;
+
+    ha_intern_init(&names, arena);
+    for (uint32_t n = 0; n < n_all; n++) {
+        const struct ha_host_node *node = ha_host_node_at(r->out, n);
+
+        if (node->is_worker || !ha_node_is_control_plane(node->object)) {
+            struct group *g = &all[ha_intern_text(&names, ha_node_pool(node))];
+
+            g->node = g->node != NULL && g->node->is_worker ? g->node : node;
+            g->zones |= UINT64_C(1) << node->zone;
+        }
+    }
+    for (uint32_t i = 0; i < names.n; i++) {
+        join(r, all, &all[i]);
+    }
+    for (uint32_t n = 0; n < n_all; n++) {
+        struct ha_host_node *node = ha_host_node_at(r->out, n);
+        const int32_t i = ha_intern_find_text(&names, ha_node_pool(node));
+
+        if (i >= 0 && all[i].number > 0) {
+            ha_node_set_label(arena, node, LOAD_POOL_LABEL,
+                              sim_arena_printf(arena, "%u", all[i].number));
+        }
+    }
+}
