@@ -247,21 +247,13 @@ static void put_words(struct drawing *d)
         return;
     }
     plot_title(d->chart, all->title, all->subtitle);
-    const char *assumed =
-        all->has_changes || all->assumptions == NULL
-            ? sim_arena_printf(
-                  &d->arena, "The counts have %s.",
-                  ha_margin_words(&all->focus->variant->target->design.host).s)
-            : sim_arena_printf(&d->arena, "Assumptions: %s", all->assumptions);
-
-    plot_foot(d->chart,
-              sim_arena_printf(
-                  &d->arena, "%s%s%s",
-                  has_star(d) ? "* A failure may still cause downtime. " : "",
-                  type != NULL
-                      ? plot_words("The workers are %s. ", ha_short(type, 24).s).s
-                      : "",
-                  assumed));
+    plot_foot(
+        d->chart,
+        sim_arena_printf(&d->arena, "%s%s",
+                         has_star(d) ? "* A failure may still cause downtime. " : "",
+                         type != NULL
+                             ? plot_words("The workers are %s.", ha_short(type, 24).s).s
+                             : ""));
 }
 
 static struct plot_font label_font(const struct drawing *d, unsigned color,

@@ -7,6 +7,7 @@
 
 #include "models/advice/words/decision_words.h"
 #include "models/advice/words/slide_figures.h"
+#include "models/advice/words/slide_words.h"
 #include "models/design/reading_words.h"
 #include "models/infra/cause_words.h"
 #include "plots/shown_designs.h"
@@ -65,9 +66,10 @@ bool plot_chart_causes(const struct plot_designs *d, struct plot_chart *chart)
 
     /* If only a bound of the downtime is known, its parts are noise. */
     chart->has_finding = !plot_decided(d, d->advised)->is_bound;
+    chart->remark = ha_cause_advice_words(d->decision->arena, causes.name[0]);
     put_title(d, &causes, chart);
     if (ha_cause_mode(causes.name[0]) == HA_FM_CHANGE_OUTAGE) {
-        plot_foot(chart, "Simulated. The rate of failed changes (upgrades and "
+        plot_foot(chart, "The rate of failed changes (upgrades and "
                          "configuration) is an estimate.");
     } else {
         plot_designs_foot(d, chart, false);

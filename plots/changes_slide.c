@@ -3,8 +3,7 @@
  * The text of this slide never shrinks. A page takes the items that fit its height and
  * its number of words, and leaves the others to the next page. If the panel does not
  * fit below the table, all of it moves. The spare height is then shared among the
- * items, and a page with much of it gets larger text and begins lower. Only the first
- * page has the foot.
+ * items, and a page with much of it gets larger text and begins lower.
  */
 #include "plots/changes_slide.h"
 
@@ -16,17 +15,20 @@
 
 #define MOST_WORDS    140 /* of a page */
 #define NUMBER_PX     44  /* the width of the column of numbers */
-#define LABEL_PX      130
+#define LABEL_PX      144
 #define HEADING_PX    44
 #define PANEL_PX      36 /* above the panel, and inside its edges */
 #define LEAST_GAP_PX  10 /* between two items */
 #define ROOMY_TEXT_PX 20
 #define MOST_GAP_PX   40
 
-static const char *const page_names[] = {
-    "changes",   "changes_2", "changes_3", "changes_4", "changes_5",
-    "changes_6", "changes_7", "changes_8", "changes_9", "changes_10"};
-#define N_PAGES (sizeof(page_names) / sizeof(*page_names))
+#define N_PAGES 10
+
+/* `basis` has at most seven items, and each page takes at least one. */
+static const char *const page_names[][N_PAGES] = {
+    {"changes", "changes_2", "changes_3", "changes_4", "changes_5", "changes_6",
+     "changes_7", "changes_8", "changes_9", "changes_10"},
+    {"basis", "basis_2", "basis_3", "basis_4", "basis_5", "basis_6", "basis_7"}};
 
 struct page {
     const struct plot_changes *all;
@@ -38,6 +40,7 @@ void plot_changes_add(struct plot_changes *changes, struct plot_change item)
 {
     SIM_CHECK(item.label != NULL || changes->n == 0 ||
               changes->item[changes->n - 1].label == NULL);
+    item.second = plot_count_words(item.second) > 0 ? item.second : NULL;
     if (item.text != NULL && changes->n < PLOT_MOST_CHANGES) {
         changes->item[changes->n++] = item;
     }
@@ -70,11 +73,16 @@ static double put_texts(struct plot_chart *chart, const struct page *page,
     const double middle = second_x(chart, all);
     const double right = chart->width - chart->margin - PLOT_PAD_PX;
     const double end = c->second != NULL ? middle - 3 * PLOT_PAD_PX : right;
-    const struct plot_lines text = plot_wrap(c->text, font, end - x, PLOT_MOST_LINES);
+    const struct plot_lines text =
+        all->command != NULL && c == &all->item[all->n - 1]
+            ? *all->command
+            : plot_wrap(c->text, font, end - x, PLOT_MOST_LINES);
     const struct plot_lines second = plot_wrap(c->second != NULL ? c->second : "", font,
                                                right - middle, PLOT_MOST_LINES);
     const struct plot_font bold = {
-        font.size, c->label != NULL ? CHART_BAD_INK : CHART_GOOD, PLOT_LEFT, true};
+        font.size,
+        c->label != NULL && all->command == NULL ? CHART_BAD_INK : CHART_GOOD,
+        PLOT_LEFT, true};
 
     if (c->label == NULL || c == all->item + page->first || c[-1].label == NULL ||
         strcmp(c->label, c[-1].label) != 0) {
@@ -112,7 +120,8 @@ static double choose_items(const struct plot_chart *chart, const struct page *pa
         const bool opens_panel = c->label != NULL && (n == 1 || c[-1].label == NULL);
 
         spare_px -= texts_px(chart, page, c) + (opens_panel ? PANEL_PX : 0);
-        n_words += 1 + plot_count_words(c->text) + plot_count_words(c->second);
+        n_words += plot_count_words(c->label != NULL ? c->label : "1") +
+                   plot_count_words(c->text) + plot_count_words(c->second);
         if (n > 1 && (n_words > MOST_WORDS || spare_px < n * LEAST_GAP_PX)) {
             break;
         }
@@ -165,19 +174,17 @@ static void put_panel(struct plot_chart *chart, const struct page *page,
         chart->top += height_px;
     }
     chart->top += PANEL_PX / 4.0;
-    plot_round_box_put(chart,
-                       (struct plot_box){chart->margin, top,
-                                         chart->width - 2 * chart->margin,
-                                         chart->top - top},
-                       CHART_PALE_BAD, "panel", "");
+    plot_round_box_put(
+        chart,
+        (struct plot_box){chart->margin, top, chart->width - 2 * chart->margin,
+                          chart->top - top},
+        page->all->command != NULL ? CHART_PAPER : CHART_PALE_BAD, "panel", "");
 }
 
 static bool fill(const void *subject, struct plot_chart *chart)
 {
     const struct page *page = subject;
     const struct plot_changes *all = page->all;
-    const char *foot = page->first == 0 ? all->foot : NULL;
-
     const bool is_panel =
         all->item[page->first].label != NULL && all->panel_title != NULL;
     const bool is_continued =
@@ -188,15 +195,13 @@ static bool fill(const void *subject, struct plot_chart *chart)
                           is_continued ? " (continued)" : "")
                    .s,
                NULL);
-    plot_foot(chart, foot);
     plot_table_begin(chart);
 
-    const uint32_t n_words = chart->n_words + plot_count_words(foot) +
-                             plot_count_words(all->heading[0]) +
+    const uint32_t n_words = chart->n_words + plot_count_words(all->heading[0]) +
                              plot_count_words(all->heading[1]);
     double gap_px = choose_items(chart, page, n_words);
 
-    if (gap_px >= MOST_GAP_PX) {
+    if (gap_px >= MOST_GAP_PX && all->command == NULL) {
         chart->text_px = ROOMY_TEXT_PX;
         gap_px = choose_items(chart, page, n_words);
     }
@@ -216,17 +221,21 @@ static bool fill(const void *subject, struct plot_chart *chart)
 int plot_changes_draw(const struct plot_changes *changes, struct plot_deck *deck,
                       struct sim_err *err)
 {
+    const char *const *names = page_names[changes->command != NULL];
     uint32_t end = 0;
     size_t k = 0;
     int rc = 0;
 
     for (uint32_t i = 0; i < deck->n_slides && deck->n_pages > 0; i++) {
-        k += k < N_PAGES && strcmp(deck->slide[i].name, page_names[k]) == 0;
+        k += k < N_PAGES && strcmp(deck->slide[i].name, names[k]) == 0;
     }
-    for (; rc == 0 && end + changes->n_options < changes->n && k < N_PAGES; k++) {
-        rc = plot_slide_draw(&(struct plot_chart){.name = page_names[k],
-                                                  .is_backup = changes->is_backup},
-                             fill, &(struct page){changes, end, &end}, deck, err);
+    for (; rc == 0 && end + changes->has_option < changes->n && k < N_PAGES; k++) {
+        rc = plot_slide_draw(
+            &(struct plot_chart){.name = names[k], .is_backup = changes->is_backup},
+            fill, &(struct page){changes, end, &end}, deck, err);
     }
+    deck->option = changes->has_option && end < changes->n
+                       ? changes->item[changes->n - 1].text
+                       : NULL;
     return rc;
 }

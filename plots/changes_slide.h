@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The slide `changes` closes a deck, and is the only one with text. It has a numbered
- * table of what to do, a panel of labelled caveats, and the assumptions at its foot. */
+/* Lays out the two slides that have text. `changes` has a numbered table of what to do,
+ * and a panel of labelled caveats. `basis` has only labelled lines, on white. */
 #ifndef PLOT_CHANGES_SLIDE_H
 #define PLOT_CHANGES_SLIDE_H
 
@@ -12,7 +12,7 @@
 struct plot_change {
     const char *label; /* such as "Warning", or NULL */
     const char *text;
-    const char *second; /* the second cell of a row, or NULL */
+    const char *second; /* the second cell of a row; may be NULL or empty */
 };
 
 struct plot_changes {
@@ -20,11 +20,13 @@ struct plot_changes {
     const char
         *panel_title; /* The title of a page without rows, or NULL for the same. */
     const char *heading[2]; /* The second is shown only if a row has a second cell. */
-    const char *foot;       /* may be NULL */
+    /* Only `basis` has these lines. They are drawn in place of its last item's text. */
+    const struct plot_lines *command;
     bool is_backup; /* True if the chart is written, but is no page of the deck. */
     uint32_t n;
-    uint32_t
-        n_options; /* So many items at the end are not worth a page by themselves. */
+    /* True if the last item is an Option. If it would be alone on a page, it is left in
+     * the deck's `option` instead. */
+    bool has_option;
     struct plot_change item[PLOT_MOST_CHANGES]; /* All rows come before all lines. */
 };
 
@@ -33,7 +35,7 @@ void plot_changes_add(struct plot_changes *changes, struct plot_change item);
 
 /* Adds as many pages to the deck as the items need, and none if there is no item. The
  * deck's first such page is the chart `changes`, the next `changes_2`, and so on.
- * Errors: as plot_slide_draw. */
+ * The pages of `basis` are named likewise. Errors: as plot_slide_draw. */
 int plot_changes_draw(const struct plot_changes *changes, struct plot_deck *deck,
                       struct sim_err *err);
 

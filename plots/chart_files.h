@@ -14,8 +14,8 @@ typedef bool (*plot_chart_fill)(const void *subject, struct plot_chart *chart);
 
 /* ---- the deck ---- */
 
-#define PLOT_MOST_PAGES  16 /* six with pictures, and the pages of `changes` */
-#define PLOT_MOST_SLIDES 32 /* these, and the backup charts */
+#define PLOT_MOST_PAGES  24 /* seven with pictures, and those with text */
+#define PLOT_MOST_SLIDES 40 /* these, and the backup charts */
 
 /* A chart whose data and script are written, and which waits for its pictures. */
 struct plot_script {
@@ -26,7 +26,8 @@ struct plot_script {
 /* A directory of charts, and those of them that make up its slides.pdf. */
 struct plot_deck {
     const char *dir;
-    bool is_partial; /* True if every slide must say that the result is partial. */
+    bool is_partial;    /* True if every slide must say that the result is partial. */
+    const char *option; /* An Option that `changes` has left to `basis`, or NULL. */
     uint32_t n_slides, n_pages;
     struct plot_script slide[PLOT_MOST_SLIDES];
     const char *page[PLOT_MOST_PAGES]; /* names of charts */

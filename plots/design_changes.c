@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Fills the slide `changes` with the first screen's steps and caveats, in their plain
- * forms. The doubts of the screen's head are warnings here. */
+ * forms. Those of the screen's head stand on the first slide instead. */
 #include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
 #include "models/advice/words/slide_words.h"
@@ -45,16 +45,13 @@ int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
     struct sim_arena arena;
 
     sim_arena_init(&arena);
-    const struct ha_head head = ha_head_of(&arena, d, HA_FOR_CHOICE);
     const struct ha_facts facts =
         ha_facts_of(&arena, d, (struct ha_facts_wishes){.has_nodes = has_nodes});
 
     for (uint32_t i = 0; i < s->n_changes; i++) {
         const struct ha_change_words *c = &s->change[i];
 
-        plot_changes_add(
-            &changes,
-            (struct plot_change){NULL, c->what, *c->brings != '\0' ? c->brings : NULL});
+        plot_changes_add(&changes, (struct plot_change){NULL, c->what, c->brings});
     }
     /* The screen has no step for a single change that the headline names in full. */
     if (s->n_changes == 0 && !s->is_new && d->recommends &&
@@ -65,25 +62,14 @@ int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
     changes.title = title_words(&arena, s, changes.n);
     add_facts(&changes, &facts, HA_LABEL_MIGRATION);
     add_facts(&changes, &facts, HA_LABEL_WHY);
-    for (uint32_t i = 0; i < head.n; i++) {
-        plot_changes_add(&changes,
-                         (struct plot_change){warning, head.claim[i].doubt, NULL});
-    }
     add_facts(&changes, &facts, HA_LABEL_WARNING);
     plot_changes_add(&changes, (struct plot_change){warning, s->timeout_price, NULL});
 
     const uint32_t n_needed = changes.n;
 
     add_facts(&changes, &facts, HA_LABEL_OPTION);
-    changes.n_options = changes.n - n_needed;
-    for (uint32_t i = 0; i < facts.n; i++) {
-        const struct ha_fact *f = &facts.fact[i];
+    changes.has_option = changes.n > n_needed;
 
-        if (f->label == HA_LABEL_ASSUMPTIONS && f->plain != NULL) {
-            changes.foot =
-                sim_arena_printf(&arena, "%s: %s", ha_label_text(f->label), f->plain);
-        }
-    }
     const int rc = plot_changes_draw(&changes, deck, err);
 
     sim_arena_clear(&arena);

@@ -18,6 +18,12 @@ int plot_charts_draw(const struct ha_decision *decision, const struct plot_lead 
 int plot_design_changes_draw(const struct ha_decision *decision, bool has_nodes,
                              struct plot_deck *deck, struct sim_err *err);
 
+/* Closes the deck with the slide `basis` (basis_slide.c). One of the two decisions may
+ * be NULL. `command` has the arguments that repeat the answer, quoted for a shell. */
+int plot_basis_draw(const struct ha_decision *d,
+                    const struct ha_capacity_decision *nodes, struct ha_words command,
+                    struct plot_deck *deck, struct sim_err *err);
+
 /* A chart in a page. */
 struct plot_picture {
     bool has_finding;  /* false: it has nothing to say, and the texts are NULL */

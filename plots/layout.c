@@ -264,6 +264,13 @@ static void put_slide_title(struct plot_chart *chart, const char *title)
     put_lines(chart, font, &lines);
 }
 
+uint32_t plot_title_words(const struct plot_chart *chart, const char *title,
+                          const char *subtitle)
+{
+    return plot_count_words(chart->subject) + plot_count_words(title) +
+           plot_count_words(subtitle) + plot_count_words(chart->remark);
+}
+
 void plot_title(struct plot_chart *chart, const char *title, const char *subtitle)
 {
     if (chart->shape != PLOT_SLIDE) {
@@ -275,12 +282,16 @@ void plot_title(struct plot_chart *chart, const char *title, const char *subtitl
     chart->margin = WIDE_MARGIN_PX;
     chart->text_px = LARGE_TEXT_PX;
     chart->small_px = LARGE_SMALL_PX;
-    chart->n_words = plot_count_words(title) + plot_count_words(subtitle);
-    chart->top += 10;
+    chart->n_words = plot_title_words(chart, title, subtitle);
+    chart->top += chart->subject != NULL && !chart->is_partial ? 0 : 10;
+    put_paragraph(chart,
+                  (struct plot_font){.size = LARGE_SMALL_PX, .color = CHART_GOOD},
+                  chart->subject);
     put_slide_title(chart, title);
     put_paragraph(chart,
                   (struct plot_font){.size = LARGE_TEXT_PX, .color = CHART_QUIET},
                   subtitle);
+    put_paragraph(chart, (struct plot_font){.size = LARGE_TEXT_PX}, chart->remark);
     chart->top += 6;
 }
 
@@ -375,8 +386,9 @@ void plot_field(FILE *dat, const char *text)
     fputs(" \"", dat);
     for (size_t n; *text != '\0'; text += n) {
         n = ha_line_char(text, &is_safe);
-        if (*text == '"') { /* would end the field; gnuplot has no escape for it */
-            fputc('\'', dat);
+        if (*text ==
+            '"') { /* gnuplot reads up to four octal digits after a backslash. */
+            fputs("\\0042", dat);
         } else if (*text == '\\') {
             fputs("\\\\", dat);
         } else {

@@ -48,6 +48,7 @@ enum plot_shape {
     PLOT_PHONE  /* names above the bars, and texts below them */
 };
 
+#define PLOT_MOST_WORDS     50 /* of a slide, outside its table or picture */
 #define PLOT_MOST_LINES     8
 #define PLOT_HEADLINE_BYTES 600
 
@@ -64,6 +65,9 @@ struct plot_chart {
     enum plot_shape shape;
     char method[320]; /* The foot of a slide that does not call plot_foot. */
     char headline[PLOT_HEADLINE_BYTES]; /* the finding */
+    /* On a slide, plot_title puts the subject above the title, and the remark below the
+     * subtitle. Either may be NULL. */
+    const char *subject, *remark;
     bool has_finding; /* false: the deck and the report leave it out */
     bool is_partial;  /* True if the chart gets the mark of a partial result. */
     bool is_backup;   /* true: the deck leaves it out, even with a finding */
@@ -73,7 +77,7 @@ struct plot_chart {
     double left, right, top, bottom; /* edges of the area that gnuplot draws in */
     double most_name_px; /* for rows.h: longer names are folded; 0: its default */
     double least_row_px; /* for rows.h: a page gives each row at least this */
-    uint32_t n_words;    /* of the title and the subtitle of a slide */
+    uint32_t n_words;    /* of all that plot_title has put on a slide */
     FILE *gp, *dat;      /* variables of the script; blocks of data */
     /* Private. */
     FILE *labels;
@@ -133,6 +137,10 @@ void plot_label_lines(struct plot_chart *chart, double x, double y,
  * may be NULL. On a slide, it sets the chart's margin and its font sizes of 18 and 16
  * points. */
 void plot_title(struct plot_chart *chart, const char *title, const char *subtitle);
+
+/* Counts the words that plot_title would put on a slide. */
+uint32_t plot_title_words(const struct plot_chart *chart, const char *title,
+                          const char *subtitle);
 
 /* Sets the small print at the foot of a slide. Call it after plot_title, and before
  * asking for the room that is left. Other shapes have no foot. */

@@ -4,12 +4,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
 #include "models/advice/words/slide_words.h"
 #include "sim/check.h"
-
-#define MOST_WORDS 50 /* of a slide, outside its table or picture */
 
 /* The recommended row and what the user has are always shown. */
 struct plot_designs plot_designs_choose(const struct ha_decision *d, uint32_t most)
@@ -58,27 +55,22 @@ const char *plot_advised_words(const struct plot_designs *d)
                : "the current design";
 }
 
-/* If the slide has many words already, the range of the real downtime gives way. The
- * basis of the figures does so only for the notes, which become brief last of all. */
+/* The foot takes the longest form that the slide has words for. The slide `basis` has
+ * all of it. */
 void plot_designs_foot(const struct plot_designs *d, struct plot_chart *chart,
                        bool has_table)
 {
-    struct sim_arena arena;
+    struct sim_arena *arena = d->decision->arena;
+    const char *notes = has_table ? ha_table_notes(arena, d->decision, false) : NULL;
+    const char *const forms[] = {
+        has_table ? ha_table_notes(arena, d->decision, true) : NULL, notes,
+        ha_join(arena, notes, ha_basis_words(arena, d->decision))};
 
-    sim_arena_init(&arena);
-    const char *notes = has_table ? ha_table_notes(&arena, d->decision, false) : NULL;
-    const char *foot = ha_join(&arena, notes, ha_basis_words(&arena, d->decision));
-    const char *whole =
-        ha_join(&arena, foot, ha_range_words(&arena, d->decision->summary, d->advised));
-
-    if (chart->n_words + plot_count_words(whole) <= MOST_WORDS) {
-        foot = whole;
-    } else if (notes != NULL && chart->n_words + plot_count_words(foot) > MOST_WORDS) {
-        foot = ha_table_notes(&arena, d->decision,
-                              chart->n_words + plot_count_words(notes) > MOST_WORDS);
+    for (size_t i = 0; i < sizeof(forms) / sizeof(*forms); i++) {
+        if (chart->n_words + plot_count_words(forms[i]) <= PLOT_MOST_WORDS) {
+            plot_foot(chart, forms[i]);
+        }
     }
-    plot_foot(chart, foot);
-    sim_arena_clear(&arena);
 }
 
 const struct ha_table_row *plot_decided(const struct plot_designs *d,

@@ -11,6 +11,7 @@
 /* Replaces lines 1 and 2 of the advice on the slide of a fleet. */
 struct plot_lead {
     const char *title, *subtitle;
+    const struct ha_capacity_decision *nodes; /* What the slides before have shown. */
 };
 
 /* The rows of an advice that a chart has room for, in their order. */
@@ -39,7 +40,7 @@ struct plot_designs plot_designs_choose(const struct ha_decision *decision,
 /* Returns "the recommended design", or "the current design" if nothing changes. */
 const char *plot_advised_words(const struct plot_designs *own);
 
-/* Sets the foot of a slide on downtime, which says what the figures rest on. If the
+/* Sets the foot of a slide on downtime, which says whose downtime it is. If the
  * slide has the decision's table, it begins with the notes on that table. */
 void plot_designs_foot(const struct plot_designs *own, struct plot_chart *chart,
                        bool has_table);

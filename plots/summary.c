@@ -406,18 +406,34 @@ static void put_narrow(struct table *t, const struct ha_table_row *r)
     }
 }
 
-bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *chart)
+/* If the slide has too many words, the explanations give way. A caveat never does. */
+static void put_title(const struct plot_designs *designs, struct plot_chart *chart,
+                      struct sim_arena *arena)
 {
     const struct ha_decision *d = designs->decision;
     const struct plot_lead *lead = designs->lead;
+    const char *title =
+        lead != NULL ? lead->title : ha_capital(arena, d->summary->brief_action);
+
+    chart->subject = ha_design_subject(arena, d->summary);
+    chart->remark = ha_design_caveats(arena, d);
+
+    const bool is_brief =
+        plot_title_words(chart, title, ha_subtitle_words(arena, d, false)) >
+        PLOT_MOST_WORDS;
+
+    plot_title(chart, title,
+               lead != NULL ? lead->subtitle : ha_subtitle_words(arena, d, is_brief));
+}
+
+bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *chart)
+{
+    const struct ha_decision *d = designs->decision;
     struct sim_arena arena;
 
     sim_arena_init(&arena);
     if (chart->shape == PLOT_SLIDE) {
-        plot_title(chart,
-                   lead != NULL ? lead->title
-                                : ha_capital(&arena, d->summary->brief_action),
-                   lead != NULL ? lead->subtitle : ha_subtitle_words(&arena, d));
+        put_title(designs, chart, &arena);
         plot_designs_foot(designs, chart, true);
     } else {
         snprintf(chart->headline, sizeof(chart->headline), "%s", d->summary->headline);

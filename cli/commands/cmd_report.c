@@ -37,7 +37,6 @@ static const struct cli_usage usage = {
 static int write_all(struct cli_asked_designs *a, struct ha_comparison *c,
                      struct ha_advice *advice, struct cli_report_answer *answer)
 {
-    const struct plot_lead lead = {answer->lead[0].s, answer->lead[1].s};
     struct sim_err err;
 
     answer->compared.comparison = c;
@@ -46,10 +45,7 @@ static int write_all(struct cli_asked_designs *a, struct ha_comparison *c,
         return cli_fail(&err);
     }
     answer->deck.is_partial = ha_decision_is_partial(&advice->decision);
-    if (cli_write_report(a->page, answer, &a->talk, &err) != 0 ||
-        (a->charts != NULL &&
-         cli_draw_charts(&advice->decision, *lead.title != '\0' ? &lead : NULL,
-                         &answer->deck, &a->talk, &err) != 0)) {
+    if (cli_write_report(a->page, answer, &a->talk, &err) != 0) {
         return cli_fail(&err);
     }
     if (advice->decision.is_interrupted) {

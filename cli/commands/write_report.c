@@ -70,7 +70,7 @@ static int decide_nodes(struct cli_capacity *q, struct cli_report_answer *report
                            1, q->arena, err);
     cli_signals_release();
     return rc == 0 && report->deck.dir != NULL
-               ? cli_draw_nodes(&q->answer, &report->deck, err)
+               ? cli_draw_nodes(&q->answer, report->is_cluster, &report->deck, err)
                : rc;
 }
 
@@ -358,15 +358,17 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
         rc = rc == 0 ? price_others(&arena, report, err) : rc;
     }
     cli_progress_end();
-    if (cli_report_leads_with_nodes(report)) {
-        const struct plot_lead lead = cli_report_slide_lead(&arena, report);
-
-        report->lead[0] = plot_words("%s", lead.title);
-        report->lead[1] = plot_words("%s", lead.subtitle);
-    } else {
-        report->deck.n_pages = 0; /* the nodes are not the question */
-    }
     rc = rc == 0 ? cli_write_file(path, "html", &cli_report_view, report, err) : rc;
+    if (rc == 0 && report->deck.dir != NULL) {
+        const bool has_lead = cli_report_leads_with_nodes(report);
+        const struct plot_lead lead =
+            has_lead ? cli_report_slide_lead(&arena, report) : (struct plot_lead){0};
+
+        /* The nodes are pages of the deck only if they are the question. */
+        report->deck.n_pages = has_lead ? report->deck.n_pages : 0;
+        rc = cli_draw_charts(decision, has_lead ? &lead : NULL, &report->deck, talk,
+                             err);
+    }
     ha_avoidable_outage_release(&outage->found);
     cli_capacity_release(&nodes);
     ha_comparison_release(files);
@@ -387,11 +389,11 @@ int cli_write_cluster_report(const char *path, struct ha_target *cluster,
                              .vary = report->designs->vary,
                              .study = study_of(report->compared.effort)};
 
+    report->is_cluster = true;
     cli_progress_start(talk);
     int rc = decide_nodes(&q, report, err);
 
     cli_progress_end();
-    report->is_cluster = true;
     if (rc == 0 && report->nodes != NULL) {
         rc = cli_write_file(path, "html", &cli_cluster_report_view, report, err);
     }

@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "cli/console/command_line.h"
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
 #include "cli/views/fleet_view.h"
@@ -19,7 +20,7 @@
 #include "plots/fleet_chart.h"
 #include "plots/headroom_chart.h"
 
-/* The steps are its rows. The head's sentences become warnings. */
+/* The steps are its rows. The head's sentences stand on the first slide instead. */
 static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *arena,
                         struct plot_deck *deck, struct sim_err *err)
 {
@@ -33,21 +34,17 @@ static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *
                                        .text = ha_capital(arena, d->steps.step[i])});
     }
     for (const struct ha_capacity_line *l = d->line; l < d->line + d->n_lines; l++) {
-        const char *label =
-            ha_label_text(l->label == HA_IN_HEAD ? HA_LABEL_WARNING : l->label);
-
-        if (l->label != HA_LABEL_ASSUMPTIONS) {
-            plot_changes_add(&changes, (struct plot_change){label, l->plain, NULL});
-        } else {
-            changes.foot = sim_arena_printf(arena, "%s: %s", label, l->plain);
+        if (l->label != HA_IN_HEAD) {
+            plot_changes_add(&changes, (struct plot_change){ha_label_text(l->label),
+                                                            l->plain, NULL});
         }
     }
     return plot_changes_draw(&changes, deck, err);
 }
 
 /* A growth keeps no placements. The same seed gives the one that was judged. */
-int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck,
-                   struct sim_err *err)
+int cli_draw_nodes(const struct cli_fleet_answer *answer, bool is_last,
+                   struct plot_deck *deck, struct sim_err *err)
 {
     const struct ha_capacity_decision *d = answer->decision;
     struct ha_capacity_request deciding =
@@ -73,11 +70,17 @@ int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck
     placed.margin =
         ha_kept_free_words(&fleet.arena, placed.reserves.standing.margin_frac);
     placed.caveat = ha_control_loss_words(&fleet.arena, &placed.reserves.standing);
-
+    capacity.subject = ha_capacity_subject(&fleet.arena, d);
+    for (const struct ha_capacity_line *l = d->line; l < d->line + d->n_lines; l++) {
+        if (l->label == HA_IN_HEAD) {
+            capacity.remark = ha_join(&fleet.arena, capacity.remark, l->plain);
+        }
+    }
     cli_signals_hold();
     rc = plot_slide_draw(&capacity, plot_capacity_fill, d, deck, err);
     rc = rc == 0 ? plot_slide_draw(&headroom, plot_headroom_fill, d, deck, err) : rc;
     rc = rc == 0 ? draw_changes(d, &fleet.arena, deck, err) : rc;
+    rc = rc == 0 && is_last ? plot_basis_draw(NULL, d, cli_question(), deck, err) : rc;
     if (rc == 0 && !d->is_new) {
         rc = plot_slide_draw(&pods, plot_fleet_fill, &placed, deck, err);
     }
@@ -91,8 +94,12 @@ int cli_draw_charts(const struct ha_decision *decision, const struct plot_lead *
                     struct sim_err *err)
 {
     cli_signals_hold();
-    const int rc = plot_charts_draw(decision, lead, deck, err);
+    int rc = plot_charts_draw(decision, lead, deck, err);
 
+    if (rc == 0 && decision->n > 0) {
+        rc = plot_basis_draw(decision, lead != NULL ? lead->nodes : NULL,
+                             cli_question(), deck, err);
+    }
     cli_signals_release();
     return rc == 0 ? cli_write_deck(deck, talk, err) : rc;
 }

@@ -11,6 +11,17 @@
 #include "models/text/shown_values.h"
 #include "models/text/source_line.h"
 
+/* These flags say only where and how an answer is written. */
+#define NO_RESULT                                                                      \
+    "-j|-o|-q|-v|--export|--charts|--report|--patch|--keep-years|--fix|--write|"       \
+    "--reveal|--title|--author|--causes|--reproducible|--color|--progress"
+
+/* Values such as "cpu=1.5,memory=4Gi" look like a setting, but hold no secret. */
+#define OF_AMOUNTS "--node-type|--node-sizes|--usage|--requests|--workload"
+
+/* A process answers one question. `amounts` points into its arguments. */
+static struct cli_list question, amounts;
+
 void cli_put_word(FILE *out, const char *word)
 {
     if (word[0] != '\0' && word[strspn(word, HA_SHELL_HARMLESS)] == '\0') {
@@ -61,6 +72,11 @@ const char *cli_shown_argument(struct sim_arena *arena, const char *word)
     const char *setting = word;
     const char *dot;
 
+    for (uint32_t i = 0; i < amounts.n; i++) {
+        if (strchr(word, '\0') == strchr(amounts.item[i], '\0')) {
+            return ha_without_logins(arena, word);
+        }
+    }
     if (strncmp(word, "--", 2) == 0 && strchr(word, '=') != NULL) {
         setting = strchr(word, '=') + 1;
     }
@@ -83,6 +99,31 @@ void cli_put_argument(FILE *out, const char *word)
     sim_arena_init(&arena);
     cli_put_word(out, cli_shown_argument(&arena, word));
     sim_arena_clear(&arena);
+}
+
+/* `report` cannot run without the name of its page, so that gets a fixed one. */
+void cli_question_add(const char *flag, const char *value)
+{
+    static struct sim_arena arena;
+
+    if (ha_is_among(flag, OF_AMOUNTS)) {
+        cli_list_add(&amounts, value);
+    }
+    if (strcmp(flag, "-O") == 0) {
+        cli_list_add(&question, "-O report.html");
+    } else if (!ha_is_among(flag, NO_RESULT)) {
+        cli_list_add(
+            &question,
+            sim_arena_printf(
+                &arena, "%s%s%s", flag, *flag != '\0' && value != NULL ? " " : "",
+                value != NULL ? ha_shell_word(cli_shown_argument(&arena, value)).s
+                              : ""));
+    }
+}
+
+struct ha_words cli_question(void)
+{
+    return (struct ha_words){question.n, question.item};
 }
 
 static void put_flag(FILE *out, const char *flag, const char *value)

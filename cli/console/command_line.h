@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 
+#include "models/advice/steps/waypoint.h"
 #include "models/readers/load.h"
 
 /* Writes an argument of a command line, quoted for a shell when necessary. */
@@ -21,6 +22,14 @@ const char *cli_shown_argument(struct sim_arena *arena, const char *word);
 
 /* Writes cli_shown_argument(word), quoted for a shell when necessary. */
 void cli_put_argument(FILE *out, const char *word);
+
+/* Notes an argument that the parser has read, unless it changes no result. `flag` is
+ * the short form if there is one, and "" for a plain word. `value` may be NULL. */
+void cli_question_add(const char *flag, const char *value);
+
+/* Returns those arguments, which repeat the answer. Each flag has its value with it,
+ * masked and quoted as by cli_put_argument. */
+struct ha_words cli_question(void);
 
 /* Writes the flags that name a design: " -f prod.yaml --replicas 5". A --set that a
  * later one replaces is left out. */

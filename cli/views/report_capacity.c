@@ -46,7 +46,8 @@ struct plot_lead cli_report_slide_lead(struct sim_arena *arena,
                                                design->nouns.tenant, s->brief_action),
                               .subtitle =
                                   sim_arena_printf(arena, "Each row is one %s%s",
-                                                   design->nouns.tenant, nodes)};
+                                                   design->nouns.tenant, nodes),
+                              .nodes = a->nodes};
 }
 
 void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *a)

@@ -49,7 +49,6 @@ struct cli_report_answer {
      * else NULL. For a cluster without a design, `compared` has no advice. */
     const struct ha_capacity_decision *nodes;
     uint32_t n_advised_nodes; /* needed with the steps; 0 if these add none */
-    struct ha_name lead[2];   /* of cli_report_slide_lead; or "" */
     bool is_cluster;          /* True if there is no design. */
 };
 

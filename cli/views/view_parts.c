@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/advice/words/slide_words.h"
 #include "models/text/shown_values.h"
 #include "models/lint/edits/patch.h"
 #include "models/design/reading_words.h"
@@ -204,9 +205,11 @@ void cli_add_cause_advice(struct cli_document *doc, const struct ha_finding *fin
     while (i < rows.n && !ha_cause_is_shared(rows.row[i].name)) {
         i++;
     }
-    if (i < rows.n && *ha_cause_advice(rows.row[i].name) != '\0') {
-        cli_below(doc, "More replicas do not prevent %s: %s.",
-                  ha_cause_plural(rows.row[i].name), ha_cause_advice(rows.row[i].name));
+    const char *advice =
+        i < rows.n ? ha_cause_advice_words(&doc->arena, rows.row[i].name) : NULL;
+
+    if (advice != NULL) {
+        cli_below(doc, "%s", advice);
     }
 }
 

@@ -110,8 +110,7 @@ struct ha_capacity_decision {
     /* True if a closing slide would say more than the first: it has several steps, or a
      * caveat. */
     bool has_changes;
-    const char *assumptions; /* The line of that name, without any flag; or NULL. */
-    struct ha_notes notes;   /* All that the answer assumes or leaves out, in full. */
+    struct ha_notes notes; /* All that the answer assumes or leaves out, in full. */
 };
 
 /* Decides a question whose variants are studied; the first must have a case. The result
@@ -134,6 +133,14 @@ double ha_alternative_cents(const struct ha_alternative *row);
 /* Is `a` cheaper than `b`? A row without a count is the dearest. */
 bool ha_alternative_is_cheaper(const struct ha_alternative *a,
                                const struct ha_alternative *b);
+
+/* Names the cluster and its load, for a deck (capacity_basis.c). */
+const char *ha_capacity_subject(struct sim_arena *arena,
+                                const struct ha_capacity_decision *d);
+
+/* Returns the sentence that says when nodes count as enough (capacity_basis.c). */
+const char *ha_enough_meaning(struct sim_arena *arena,
+                              const struct ha_capacity_decision *d);
 
 /* ---- the last stages of ha_capacity_decide ---- */
 

@@ -26,8 +26,7 @@ void ha_line_add_both(struct ha_capacity_decision *d, enum ha_screen_label label
     SIM_CHECK(d->n_lines < MOST_LINES + d->focus->variant->target->design.n_warnings);
     if (text != NULL) {
         d->line[d->n_lines++] = (struct ha_capacity_line){label, text, plain};
-        d->has_changes |=
-            plain != NULL && (label == HA_IN_HEAD || label == HA_LABEL_WARNING);
+        d->has_changes |= plain != NULL && label == HA_LABEL_WARNING;
     }
 }
 
@@ -498,7 +497,5 @@ void ha_capacity_list_lines(struct ha_capacity_decision *d, struct sim_arena *ar
          kind < HA_N_SIZE_KINDS && !d->focus->c->is_load_unknown; kind++) {
         add_assumed_size(d, arena, kind);
     }
-    d->assumptions = ha_notes_brief(arena, ha_capacity_notes(arena, d, false));
-    ha_line_add_both(d, HA_LABEL_ASSUMPTIONS, d->assumptions,
-                     ha_notes_brief(arena, d->notes));
+    ha_line_add_both(d, HA_LABEL_ASSUMPTIONS, NULL, ha_notes_brief(arena, d->notes));
 }

@@ -300,5 +300,5 @@ replays() {
     pdftotext "$BATS_TEST_TMPDIR/charts/capacity.pdf" - | tr '\n' ' ' |
         grep -E 'need [0-9]+ to [0-9]+ nodes .*3 replicas.*7 replicas.*\$[0-9]'
     [[ $err != *topology* ]]
-    pdftotext "$BATS_TEST_TMPDIR/charts/changes.pdf" - | tr '\n' ' ' | grep "request 1 CPU and no memory"
+    pdftotext "$BATS_TEST_TMPDIR/charts/basis.pdf" - | tr '\n' ' ' | grep "request 1 CPU and no memory"
 }

@@ -11,8 +11,7 @@ of question. Beside the laws of deck_laws.py, these hold:
 - The bars and the line of `headroom` have the JSON's proportions. Today's bar is too short
   only if the cluster is, and the planned bar never is. This script counts by itself whether
   today's nodes hold the pods.
-- `changes` is there if the screen has a warning, or an order of several steps. Otherwise the
-  first slide has the assumptions.
+- `changes` is there if the screen has a warning, or an order of several steps.
 """
 import math
 import random
@@ -90,12 +89,12 @@ def check_headroom(page, headroom, pools, zones):
 def check_capacity_deck(names, answer, screen, pools, zones):
     decision = answer["decision"]
     assert names[0] == "capacity" and names == [
-        name for name in ("capacity", "headroom", "changes", "changes_2") if name in names], names
+        name for name in ("capacity", "headroom", "changes", "changes_2", "basis", "basis_2")
+        if name in names], names
     assert ("headroom" in names) == (decision["headroom"] is not None), names
     assert "changes" in names or not re.search("^(Order [^:.]*;|Warning )", screen, re.MULTILINE)
     for page in check_deck(names):
         if page.name == "capacity":
-            assert ("Assumptions: " in words(page.foot)) != ("changes" in names), page.foot
             growth = answer.get("growth", {})
             loads = [growth[key] / 100 for key in ("headroom_up_to", "short_from") if growth]
             loads += [point.get("load_factor", 0) for point in growth.get("points", [])]

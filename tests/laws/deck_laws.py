@@ -8,9 +8,10 @@ The seeds go through hosts with one, two and three zones. These laws hold on eve
 
 - Text has at least 16 points, and 12 in the foot. So no page is scaled.
 - A title has at most two lines. No text overlaps another, leaves the page, or is cut short.
-- Outside its table or picture, a slide has at most 50 words. A page of `changes` has at most
-  140 in all.
-- No slide names a flag of nines, a line of a file, a seed or a method.
+- Outside its table or picture, a slide has at most 50 words. A page of `changes` or `basis`
+  has at most 140 in all.
+- The first slide has a subject, and the deck ends with `basis`.
+- Only its command names a flag of nines, a line of a file, a seed or a method.
 - Each figure in a title or a row is a rounded value of the JSON.
 """
 import collections
@@ -39,7 +40,7 @@ FIGURE = rf"(?P<s>{TIME})|\$(?P<usd>[\d,.]*\d)|(?P<percent>[\d.]+)%|(?<![\w.-])(
 LOSSES = r"(?<!down )(over )?(?<![\d.,])(\d[\d,.]*) (yr|d|years?|days?)\b"
 
 Text = collections.namedtuple("Text", "text size colour left middle")
-Page = collections.namedtuple("Page", "name title subtitle body foot")
+Page = collections.namedtuple("Page", "name title subtitle body foot subject remark")
 
 
 def read_page(name, page, fonts):
@@ -48,12 +49,16 @@ def read_page(name, page, fonts):
                   int(line.get("left")), int(line.get("top")) + int(line.get("height")) / 2)
              for line in page.iter("text")]
     title = [text for text in texts if text.size >= 20 and text.middle < 100]
+    subject = [text for text in texts if text.middle < title[0].middle]
     subtitle = [text for text in texts if (text.size, text.colour) == (18, QUIET)
                 and text.left == title[0].left]
+    remark = [text for text in texts if text.size == 18 and text.left == title[0].left
+              and text not in subtitle and name in ("summary", "capacity", "causes")
+              and (name != "causes" or text.text.endswith("."))]
     lowest = max(text.middle for text in texts if text.size >= 16)
     foot = [text for text in texts if text.size < 16 and text.middle > lowest]
-    body = [text for text in texts if text not in title + subtitle + foot]
-    return Page(name, title, subtitle, body, foot)
+    body = [text for text in texts if text not in title + subtitle + foot + subject + remark]
+    return Page(name, title, subtitle, body, foot, subject, remark)
 
 
 def read_deck(names, folder=CHARTS):
@@ -71,17 +76,16 @@ def words(*parts):
 
 
 def check_form(page):
-    everything = words(page.title, page.subtitle, page.body, page.foot)
-    assert all(text.size >= 16 for text in page.body), f"small text: {page}"
+    around = words(page.subject, page.title, page.subtitle, page.remark, page.foot)
+    everything = f"{around} {words(page.body)}"
+    assert all(text.size >= 16 for text in page.subject + page.body), f"small text: {page}"
     assert all(text.size >= 12 for text in page.foot), f"a small foot: {page}"
     assert 1 <= len(page.title) <= 2, f"a long title: {words(page.title)}"
-    assert not re.search(JARGON, everything), f"{page.name} is not for an audience: {everything}"
-    if page.name.startswith("changes"):
+    assert not re.search(JARGON, everything.split("To repeat")[0]), \
+        f"{page.name} is not for an audience: {everything}"
+    if page.name.startswith(("changes", "basis")):
         assert len(everything.split()) <= 140, f"too many words: {everything}"
     else:
-        around = words(page.title, page.subtitle, page.foot)
-        if page.name == "capacity":  # It has the assumptions if there is no closing slide.
-            around = around.split("Assumptions: ")[0]
         assert len(around.split()) <= 50, f"too many words: {around}"
 
 
@@ -90,6 +94,7 @@ def check_deck(names, folder=CHARTS):
     pages = read_deck(names, folder)
     found = chart_texts.faults_of([f"{folder}/slides.pdf"])
     assert not found, found
+    assert pages[0].subject and names[-1].startswith("basis"), names
     for page in pages:
         check_form(page)
     return pages
@@ -237,7 +242,7 @@ def check_design_deck(names, answer, screen, n_zones=None):
     summary = advice["summary"]
     recommended = next(row for row in summary["rows"] if row["recommended"])
     order = ["summary", "quorum", "years", "causes", "failover", "changes",
-             *(f"changes_{n}" for n in range(2, 11))]
+             *(f"changes_{n}" for n in range(2, 11)), "basis", "basis_2"]
     assert names[0] == "summary" and names == [name for name in order if name in names], names
     assert "changes" in names or not re.search("^(Steps|Migration) ", screen, re.MULTILINE)
     for page in check_deck(names):
@@ -254,11 +259,9 @@ def check_design_deck(names, answer, screen, n_zones=None):
         elif page.name == "years":
             for text in page.title + page.body:
                 check_figures(text.text, summary, answer["designs"][0]["slo"])
-        else:
+        elif page.name.startswith("changes"):
             gains = [text for text in page.body if text.left > 400]
-            # This threshold belongs to the rule of the choice, and is no result.
-            said = words(page.title, gains).replace("within about 5% of the lowest", "")
-            check_figures(said, summary, advice["steps"])
+            check_figures(words(page.title, gains), summary, advice["steps"])
 
 
 def write(name, documents):

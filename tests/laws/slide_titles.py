@@ -35,7 +35,7 @@ def block(chart, name):
     """The rows of a block of a chart's data, each as a dictionary."""
     text = (CHARTS / f"{chart}.dat").read_text(encoding="utf-8")
     head, *lines = text.split(f"# {name}: ")[1].split("\n\n")[0].splitlines()
-    return [dict(zip(head.split(), shlex.split(line))) for line in lines]
+    return [dict(zip(head.split(), shlex.split(line.replace(r"\0042", r'\"')))) for line in lines]
 
 
 def labels(chart):

@@ -277,21 +277,6 @@ const char *ha_range_words(struct sim_arena *arena, const struct ha_summary *s,
                             range.beside != NULL ? range.beside : "");
 }
 
-/* A screen leaves the minor assumptions to its details, which a deck does not have. */
-static struct ha_notes with_all_assumptions(struct sim_arena *arena,
-                                            struct ha_notes notes)
-{
-    struct ha_note *all = sim_arena_calloc(arena, notes.n + 1, sizeof(*all));
-
-    for (uint32_t i = 0; i < notes.n; i++) {
-        all[i] = notes.note[i];
-        if (all[i].tag.kind == HA_NOTE_ASSUMED && all[i].tag.weight == HA_MINOR) {
-            all[i].tag.weight = HA_MAJOR;
-        }
-    }
-    return (struct ha_notes){notes.n, all};
-}
-
 /* A screen says what the costs cover only where they could mislead a comparison. */
 static void add_assumptions(struct list *f, const struct ha_decision *d)
 {
@@ -305,7 +290,6 @@ static void add_assumptions(struct list *f, const struct ha_decision *d)
         (f->wishes.occasion == HA_FOR_GATE ? s->current : s->recommended)->row);
     const char *rest = ha_join(f->arena, range, s->cost_basis);
     const char *brief = ha_notes_brief(f->arena, notes);
-    const char *all = ha_notes_brief(f->arena, with_all_assumptions(f->arena, notes));
     const char *text = ha_join(f->arena, brief, may_mislead ? rest : range);
     const struct ha_store *store = s->row->row->finding.target->design.vcluster.store;
 
@@ -313,8 +297,7 @@ static void add_assumptions(struct list *f, const struct ha_decision *d)
         !ha_words_have(f->said, ha_store_licence(store))) {
         text = ha_join(f->arena, text, ha_licence_words(d));
     }
-    add(f, HA_LABEL_ASSUMPTIONS,
-        (struct ha_hinted){text, ha_join(f->arena, all, rest)});
+    add(f, HA_LABEL_ASSUMPTIONS, (struct ha_hinted){text, NULL});
 }
 
 struct ha_facts ha_facts_of(struct sim_arena *arena, const struct ha_decision *d,

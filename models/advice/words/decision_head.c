@@ -26,7 +26,7 @@ struct requirement {
     enum ha_verdict verdict;
     enum ha_verdict best; /* among the designs that the user has asked for */
     const char *evidence; /* a sentence, or NULL */
-    bool has_caveat;      /* True if the evidence matters even after "met". */
+    const char *caveat;   /* The part of it that matters even after "met", or NULL. */
 };
 
 struct requirements {
@@ -51,7 +51,7 @@ static struct requirement slo_of(struct sim_arena *arena, const struct ha_decisi
                                 r->row->judgement.slo,
                                 s->best.slo,
                                 evidence,
-                                left_out != NULL};
+                                left_out};
 }
 
 static struct requirement recovery_of(struct sim_arena *arena,
@@ -82,7 +82,7 @@ static struct requirement recovery_of(struct sim_arena *arena,
                                 verdict,
                                 verdict,
                                 evidence,
-                                false};
+                                NULL};
 }
 
 /* Every row has the same requirements, in the same order. */
@@ -105,7 +105,7 @@ static struct requirements requirements_of(struct sim_arena *arena,
             r->row->judgement.loss,
             d->summary->best.loss,
             NULL,
-            false};
+            NULL};
     }
     if (limit->has_rto) {
         all.of[all.n++] = recovery_of(arena, limit, recovery, true);
@@ -204,6 +204,9 @@ const char *ha_verdict_words(struct sim_arena *arena, const struct ha_decision *
         text = do_all_miss ? TEXT("No design meets %s.", missed)
                            : TEXT("%s misses %s.", design, missed);
     }
+    for (const struct requirement *q = all.of; q < all.of + all.n; q++) {
+        text = ha_join(arena, text, q->caveat);
+    }
     return ha_join(arena, text,
                    open != NULL ? TEXT("The verdict on %s is undecided.", open) : NULL);
 }
@@ -285,7 +288,7 @@ static void add_choice(struct ha_head *head, struct sim_arena *arena,
     add(head, (struct ha_claim){.lead = "", .text = d->summary->reason.text});
     add(head, (struct ha_claim){.lead = "", .text = d->summary->benefit});
     for (const struct requirement *q = all.of; q < all.of + all.n; q++) {
-        const bool has_evidence = q->verdict != HA_SLO_MET || q->has_caveat;
+        const bool has_evidence = q->verdict != HA_SLO_MET || q->caveat != NULL;
 
         if (has_evidence || q->best != HA_SLO_MET) {
             add_verdict(head, arena,

@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The first slide's title is the decision. Its table has the rows "+ fixes", and the
- * last slide names these fixes, so the title only counts them.
+ * slide `changes` names these fixes, so the title only counts them.
  */
 #include "models/advice/words/slide_words.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
 #include "models/advice/words/quorum_words.h"
+#include "models/analysis/cause_ranking.h"
+#include "models/capacity/capacity_words.h"
 #include "models/design/reading_words.h"
 #include "sim/check.h"
 
@@ -76,26 +79,28 @@ const char *ha_switch_words(const struct ha_decision *d, const struct ha_summary
     if (!cuts_downtime(s->current, s->recommended)) {
         const char *tiebreak = ha_tiebreak_words(d);
 
-        return tiebreak != NULL ? tiebreak
-                                : ha_capital(arena, ha_choice_words(d, arena));
+        return tiebreak != NULL ? tiebreak : "";
     }
     return TEXT("%s falls to %s a year",
                 s->n_fixes > 0 ? "With the fixes, downtime" : "Downtime",
                 s->recommended->downtime);
 }
 
-/* Returns the first doubt about the input, on which every row rests; or NULL. The store
- * of a larger size is only a detail of that row. */
-static const char *doubt_words(struct sim_arena *arena, const struct ha_decision *d)
+/* The store of a larger size is only a detail of that row, so `basis` has it. */
+const char *ha_design_caveats(struct sim_arena *arena, const struct ha_decision *d)
 {
-    const struct ha_head head = ha_head_of(arena, d, HA_FOR_GATE);
+    const struct ha_head head = ha_head_of(arena, d, HA_FOR_CHOICE);
+    const char *all = NULL;
+    bool is_flagged = false;
 
     for (const struct ha_claim *c = head.claim; c < head.claim + head.n; c++) {
-        if (c->doubt != NULL && c->doubt != d->premises.other_store) {
-            return c->doubt;
-        }
+        all =
+            ha_join(arena, all, c->doubt != d->premises.other_store ? c->doubt : NULL);
     }
-    return NULL;
+    for (uint32_t i = 0; i < d->summary->n; i++) {
+        is_flagged |= ha_focus(&d->summary->row[i].row->finding)->is_flagged;
+    }
+    return ha_join(arena, all, is_flagged ? "Some estimates are unreliable." : NULL);
 }
 
 /* An availability above the SLO beside "not met" looks like a mistake. Returns the
@@ -124,19 +129,17 @@ static const char *share_words(struct sim_arena *arena, const struct ha_decision
     return NULL;
 }
 
-const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d)
+const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d,
+                              bool is_brief)
 {
     const struct ha_table_row *r = d->summary->recommended;
-    const char *verdict =
-        ha_join(arena, ha_verdict_words(arena, d), share_words(arena, d));
-    const char *more = doubt_words(arena, d);
+    const char *verdict = ha_join(arena, ha_verdict_words(arena, d),
+                                  is_brief ? NULL : share_words(arena, d));
+    const char *more = d->summary->benefit;
     const bool stays_frail = r->is_current && r->row->tolerates == HA_SURVIVES_NONE &&
                              r->row->judgement.all == HA_SLO_MISSED;
 
-    if (more == NULL && (d->choice.cramped != NULL || d->choice.frail != NULL)) {
-        more = d->summary->benefit;
-    }
-    if (more == NULL && (verdict == NULL || stays_frail)) {
+    if (more == NULL && !is_brief && (verdict == NULL || stays_frail)) {
         more = d->summary->reason.plain;
     }
     return ha_join(arena, verdict, more);
@@ -149,25 +152,102 @@ const char *ha_table_notes(struct sim_arena *arena, const struct ha_decision *d,
                    ha_licence_words(d));
 }
 
-/* The nodes are named only if all rows have as many of them. */
 const char *ha_basis_words(struct sim_arena *arena, const struct ha_decision *d)
 {
-    const struct ha_summary *s = d->summary;
-    const struct ha_finding *f = &s->recommended->row->finding;
-    const struct ha_host *host = &f->target->design.host;
-    bool has_one_host = f->target->has_design && f->target->regions == NULL;
+    const struct ha_target *target = d->summary->recommended->row->finding.target;
+
+    return TEXT("%s %s of %s.", target->has_design ? "Simulated" : "Expected",
+                ha_loss_words(&target->design), d->summary->subject);
+}
+
+const char *ha_cause_advice_words(struct sim_arena *arena, const char *cause)
+{
+    if (!ha_cause_is_shared(cause) || *ha_cause_advice(cause) == '\0') {
+        return NULL;
+    }
+    return TEXT("More replicas do not prevent %s: %s.", ha_cause_plural(cause),
+                ha_cause_advice(cause));
+}
+
+/* ---- the subject ---- */
+
+/* Only a control plane on its own machines has a distribution among its values. */
+static const char *product_words(struct sim_arena *arena, const struct ha_target *t)
+{
+    static const char *const names[] = {"kubeadm", "Talos", "RKE2",
+                                        "k0s",     "K3s",   "vCluster"};
+
+    if (!t->design.has_control_plane) {
+        return t->has_design
+                   ? TEXT("Application %s", ha_short(t->design.service->name, 40).s)
+                   : "Reliability system";
+    }
+    for (size_t i = 0; i < sizeof(names) / sizeof(*names); i++) {
+        if (strcasecmp(names[i], ha_yaml_text_at(t->design.values, "distribution")) ==
+            0) {
+            return TEXT("%s control plane", names[i]);
+        }
+    }
+    return t->design.vcluster.has_syncer ? "vCluster" : "Kubernetes control plane";
+}
+
+/* Adds a name to a list of alternatives, unless that has it. The list may be NULL. */
+static const char *or_also(struct sim_arena *arena, const char *list, const char *name)
+{
+    if (list == NULL) {
+        return name;
+    }
+    return strstr(list, name) != NULL ? list : TEXT("%s or %s", list, name);
+}
+
+const char *ha_design_subject(struct sim_arena *arena, const struct ha_summary *s)
+{
+    const char *products = NULL;
+    const char *stores = NULL;
 
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        const struct ha_host *own = &r->row->finding.target->design.host;
+        const struct ha_target *t = r->row->finding.target;
 
-        has_one_host &= own->n_nodes == host->n_nodes && own->n_zones == host->n_zones;
+        products = or_also(arena, products, product_words(arena, t));
+        if (t->design.has_control_plane) {
+            stores = or_also(arena, stores, t->design.vcluster.store->title);
+        }
     }
-    const char *nodes = TEXT(", on %u %snode%s in %u zone%s", host->n_nodes,
-                             host->is_default && !host->is_dedicated ? "assumed " : "",
-                             host->n_nodes == 1 ? "" : "s", host->n_zones,
-                             host->n_zones == 1 ? "" : "s");
+    return stores != NULL ? TEXT("%s with %s", products, stores) : products;
+}
 
-    return TEXT("%s %s of %s%s.", f->target->has_design ? "Simulated" : "Expected",
-                ha_loss_words(&f->target->design), s->subject,
-                has_one_host ? nodes : "");
+const char *ha_shared_host_words(struct sim_arena *arena, const struct ha_summary *s)
+{
+    const struct ha_target *t = s->recommended->row->finding.target;
+    const struct ha_host *host = &t->design.host;
+    bool has_zones = t->has_design && t->regions == NULL;
+    bool has_nodes = true;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        has_zones &= r->row->finding.target->design.host.n_zones == host->n_zones;
+        has_nodes &= r->row->finding.target->design.host.n_nodes == host->n_nodes;
+    }
+    const char *nodes =
+        has_nodes ? TEXT(" on %s", ha_counted(arena, host->n_nodes, "node")) : "";
+
+    return has_zones
+               ? TEXT(",%s in %s", nodes, ha_counted(arena, host->n_zones, "zone"))
+               : "";
+}
+
+const char *ha_downtime_meaning(struct sim_arena *arena, const struct ha_summary *s)
+{
+    const struct ha_finding *f = &s->asked->row->finding;
+    const struct ha_design *design = &f->target->design;
+
+    if (design->measures_requests) {
+        return TEXT("The share of the requests to %s that fail, as time.", s->subject);
+    }
+    if (!design->has_control_plane) {
+        return TEXT("Any time in which %s, or something that it needs, is down.",
+                    s->subject);
+    }
+    return f->focus == 0
+               ? "The API does not answer. That alone stops no running workload."
+               : TEXT("Any time with %s.", ha_service_words(ha_focus(f)->name));
 }

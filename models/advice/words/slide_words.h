@@ -12,13 +12,16 @@
 const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary *s,
                             const char *remedy, const char *design);
 
-/* Returns what the switch to the recommended design brings, for the slide `changes`. */
+/* Returns what the switch to the recommended design brings, for the slide `changes`.
+ * It is "" if neither the downtime nor an outcome gets better. */
 const char *ha_switch_words(const struct ha_decision *d, const struct ha_summary *s);
 
 /* Returns the text below the first slide's title, or NULL: the verdict on the
- * requirements and a doubt about the input. Without a doubt, the screen's second line
- * stands in for a verdict, or explains the miss of a design that tolerates nothing. */
-const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d);
+ * requirements, and what has decided if the table does not show it. The screen's second
+ * line stands in for these, or explains the miss of a design that tolerates nothing.
+ * The brief form lacks that line, and the share of years within the error budget. */
+const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d,
+                              bool is_brief);
 
 /* Is this pause the failover of an external database, and not the loss of a node? */
 bool ha_is_database_failover(const struct ha_advice_row *row,
@@ -30,12 +33,29 @@ const char *ha_pause_sentence(const struct ha_decision *d, enum ha_outcome_kind 
                               const struct ha_advice_row *row,
                               const struct ha_advice_row *before);
 
-/* Returns a sentence that says whose downtime a slide shows, and on which nodes. */
+/* Returns a sentence that says whose downtime a slide shows. */
 const char *ha_basis_words(struct sim_arena *arena, const struct ha_decision *d);
 
 /* Returns what the first slide's table leaves out of its columns, or NULL. The brief
  * form omits a frequency that the slide on the quorum has too. */
 const char *ha_table_notes(struct sim_arena *arena, const struct ha_decision *d,
                            bool is_brief);
+
+/* Returns every doubt of the screen's head in its plain form, or NULL. */
+const char *ha_design_caveats(struct sim_arena *arena, const struct ha_decision *d);
+
+/* Returns the sentence on what helps against a cause that replicas do not prevent, or
+ * NULL. The details use it too. */
+const char *ha_cause_advice_words(struct sim_arena *arena, const char *cause);
+
+/* Names what the rows are, as in "K3s control plane with embedded etcd". */
+const char *ha_design_subject(struct sim_arena *arena, const struct ha_summary *s);
+
+/* Continues the subject with the counts that all rows share, as in ", on 9 nodes in
+ * 3 zones". Returns "" if they differ in their zones. */
+const char *ha_shared_host_words(struct sim_arena *arena, const struct ha_summary *s);
+
+/* Returns the sentences that say what counts as downtime. */
+const char *ha_downtime_meaning(struct sim_arena *arena, const struct ha_summary *s);
 
 #endif

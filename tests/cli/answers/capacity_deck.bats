@@ -37,19 +37,19 @@ EOF
         and (.headroom | [.resource, .reserve, .requested, .today.available, .today.after_failure,
             .planned.nodes, .planned.after_failure] == ["cpu", "zone_loss", 44, 64, 32, 9, 48])' \
         "$tmp/host.yaml" --vary zones=2,3
-    err_has "(capacity, headroom, changes)"
+    err_has "(capacity, headroom, changes, basis)"
     grep -q '<desc>Use 3 zones: you need 18 nodes' "$tmp/capacity.svg"
     grep -q '<desc>After a zone outage, today.*s pool .* has 32 CPUs left, and its pods request 44<' "$tmp/headroom.svg"
 }
 
-@test "the title states a saving, and a deck with nothing to change has no closing slide" {
+@test "the title states a saving, and a deck with nothing to change has no slide of changes" {
     pools 2
     deck '[.node_sets[] | [.role, .nodes]] == [["today", 8], ["recommended", 4], ["today", 8], ["recommended", 4]]
         and .saving.saved_usd_per_month == 800' "$tmp/host.yaml"
     grep -q '<desc>8 nodes would be enough: .800/mo less' "$tmp/capacity.svg"
     pools 3500m
     deck '[.node_sets[].role] == ["today", "today"] and .headroom.planned == null' "$tmp/host.yaml"
-    err_has "(capacity, headroom)"
+    err_has "(capacity, headroom, basis)"
 }
 
 @test "headroom is left out if its sums do not show the shortage" {
@@ -61,8 +61,8 @@ EOF
  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web, resources: {requests: {cpu: 5}}}]}}}}
 EOF
     deck '.order.nodes == 5 and .headroom == null' "$tmp/app.yaml"
-    err_has "(capacity)" # A slide with the one step would repeat the first.
-    grep -q 'Assumptions: ' "$tmp/capacity.svg"
+    err_has "(capacity, basis)" # A slide with the one step would repeat the first.
+    grep -qi 'no safety margin' "$tmp/basis.svg"
     grep -q 'from 4 to 5 nodes' "$tmp/changes.svg"
     sed -i 's/cpu: 5/ephemeral-storage: 10Gi/' "$tmp/app.yaml"
     deck '.order.nodes == 5 and .headroom == null' "$tmp/app.yaml"

@@ -76,11 +76,11 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
 
 @test "a sound design has no slide of changes, and many caveats continue on another page" {
     nines run configs/designs/guide-corrected.yaml --years 2 --method biased --charts "$t/a"
-    err_has "slides.pdf (summary, causes, failover)"
+    err_has "slides.pdf (summary, causes, failover, basis)"
     nines compare configs/designs/single-replica.yaml --replicas 1,3 --survive node \
         --precision 30% --charts "$t/b"
-    err_has ", changes, changes_2)"
-    pdftotext "$t/b/changes.pdf" - | grep '^Assumptions: '
+    err_has ", changes, changes_2, basis)"
+    pdftotext "$t/b/basis.pdf" - | grep '^Assumptions'
     pdftotext "$t/b/changes_2.pdf" - | grep -x Migration
 }
 
@@ -131,7 +131,7 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
     # The other node of the zone holds three pods, so the fourth has no place.
     tight_fleet fleet --tenants 1..30
     expect_code 3
-    err_has "Slides: $t/c/slides.pdf (capacity)" # the sums have room
+    err_has "Slides: $t/c/slides.pdf (capacity, basis)" # the sums have room
     pdftotext "$t/c/fleet.pdf" - | grep 'With 4 virtual clusters, 1 pod stays Pending if node .* is drained'
     mv "$t/c/slides.pdf" "$t/first.pdf"
     tight_fleet fleet --tenants 1..30 -j 1 -q

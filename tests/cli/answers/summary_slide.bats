@@ -52,10 +52,10 @@ title() {
     jq -e '[.advice.summary.rows[].quorum.may_lose] == [1, 1, 2]' "$demo.json"
 }
 
-@test "the last slide has each step of the screen, without its place, and the migration" {
+@test "the slide of changes has each step of the screen, without its place, and the migration" {
     texts "$demo/changes.dat" | grep -x 'Add the missing labelSelector to etcd'
     texts "$demo/changes.dat" | grep -x Migration
-    texts "$demo/changes.dat" | tr '\n' ' ' | grep 'Assumptions: .*fast-ssd is a zonal SSD' # a minor one
+    texts "$demo/basis.dat" | tr '\n' ' ' | grep 'Assumptions .*fast-ssd is a zonal SSD' # a minor one
     refute grep 'guide.yaml\|Migration' "$demo/summary.dat"
     refute grep 'guide.yaml' "$demo/changes.dat"
 }
@@ -139,11 +139,11 @@ slide_titles.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     nines report "$t/one.yaml" --tenants 4..6 --years 2 --method biased -j 1 \
         -O "$t/page.html" --charts "$t"
     expect_code 0
-    texts "$t/summary.dat" | head -1 | grep '^For each virtual cluster: '
+    texts "$t/summary.dat" | sed -n 2p | grep '^For each virtual cluster: '
     texts "$t/summary.dat" | grep '^Each row is one virtual cluster, simulated on 9 nodes'
-    texts "$t/capacity.dat" | head -1 | grep '^Not node-tolerant, although there is room for 6 virtual clusters'
+    texts "$t/capacity.dat" | sed -n 2p | grep '^Not node-tolerant, although there is room for 6 virtual clusters'
     texts "$t/capacity.dat" | grep '^needed\*: 3'
-    texts "$t/changes.dat" | tr '\n' ' ' | grep "Not simulated: the tenants"
+    texts "$t/basis.dat" | tr '\n' ' ' | grep "Left out The tenants"
 }
 
 @test "a slide that keeps a design with more downtime says why" {
@@ -152,7 +152,7 @@ slide_titles.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     nines compare "$t/one.yaml" --replicas 1,3 --slo 99 --precision 20% -j 1 \
         --charts "$t"
     expect_code 0
-    texts "$t/summary.dat" | head -1 | grep -x 'Keep 1 replica'
+    texts "$t/summary.dat" | sed -n 2p | grep -x 'Keep 1 replica'
     texts "$t/summary.dat" | grep -x 'The recommended design meets the SLO of 99%.'
 }
 

@@ -201,7 +201,7 @@ objects() {
     sed 's/, memory: 32Gi//' "$tmp/host.yaml" | file half.yaml
     nines fleet "$tmp/half.yaml" --set host.usage=50% --charts "$tmp"
     out_has "The counts assume 8 CPUs and 16Gi per node"
-    grep -q '8 CPUs and 16Gi per node' "$tmp/changes.svg"
+    pdftotext -raw "$tmp/capacity.pdf" - | xargs -d '\n' | grep '8 CPUs and 16Gi per node'
     nines fleet tests/data/readers/installers/talconfig.yaml --set host.usage=0%
     out_has "The counts assume 4 CPUs and 16Gi per node"
     objects six

@@ -130,7 +130,7 @@ END
     nines compare "$tmp/one.yaml" "$tmp/members.yaml" configs/designs/guide.yaml \
         configs/designs/external-etcd.yaml --years 4 --method biased -j 1 --charts "$tmp/charts"
     out_has '(one.yaml:1)'
-    refute grep -E -- '--[a-z]|\.yaml:|catalog\.' <(pdftotext "$tmp/charts/slides.pdf" -)
+    refute grep -E -- '--[a-z]|\.yaml:|catalog\.' <(pdftotext -raw "$tmp/charts/slides.pdf" - | sed '/^To repeat/,$d')
     python3 tests/cli/chart_texts.py "$tmp/charts/slides.pdf"
 }
 

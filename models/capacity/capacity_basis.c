@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Says what a question on capacity was about. Whoever reads the screen has just typed
+ * that question, but a deck is forwarded without its author.
+ */
+#include <math.h>
+
+#include "models/capacity/capacity_decision.h"
+#include "models/text/printable.h"
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+/* Pools with one leader each hold the totals of them all, so only leaders count. */
+static const char *requests_words(struct sim_arena *arena, const struct ha_capacity *c)
+{
+    double sum[] = {[HA_SCHED_OF_CPU] = 0, [HA_SCHED_OF_MEMORY] = 0};
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        for (int r = 0; r <= HA_SCHED_OF_MEMORY && c->pools->pool[i].leader == i; r++) {
+            sum[r] += c->use[i].of[r].requested + c->use[i].of[r].overhead;
+        }
+    }
+    return TEXT("%g CPUs and %g GiB requested", round(sum[HA_SCHED_OF_CPU] / 100) / 10,
+                round(sum[HA_SCHED_OF_MEMORY] / (1 << 30)));
+}
+
+/* Returns the load before any monthly growth. */
+static const char *load_words(struct sim_arena *arena, const struct ha_fleet_variant *v,
+                              bool is_monthly)
+{
+    const struct ha_capacity *c =
+        is_monthly ? v->growth->point : &ha_fleet_largest(v)->capacity;
+
+    if (v->c->n_parts == 0) {
+        return c->is_load_unknown ? "an unknown load"
+                                  : requests_words(arena, &v->c->capacity);
+    }
+    if (c->n_tenants == 1 && c->today.nouns.name != NULL) {
+        return TEXT("the application %s", ha_short(c->today.nouns.name, 40).s);
+    }
+    return TEXT("%s%s", v->n > 1 && !is_monthly ? "up to " : "",
+                ha_tenants_words(arena, &c->today, c->n_tenants));
+}
+
+/* The nodes of one alternative among several are not the cluster's. */
+const char *ha_capacity_subject(struct sim_arena *arena,
+                                const struct ha_capacity_decision *d)
+{
+    const struct ha_fleet_variant *v = d->focus->variant;
+    const struct ha_standing *today = &v->c->capacity.today;
+    const double rate = d->growth != NULL ? d->growth->wish.monthly_frac : 0;
+    const char *cluster = d->is_new ? "A new cluster" : "A cluster";
+
+    if (!d->is_new &&
+        (d->n == 1 || v->is_current || !v->target->design.host.is_reshaped)) {
+        cluster = TEXT(
+            "%s in %s",
+            ha_counted(arena, today->n_nodes,
+                       v->target->design.host.is_default ? "assumed node" : "node"),
+            ha_counted(arena, today->n_zones, "zone"));
+    }
+    return TEXT("%s, with %s%s", cluster, load_words(arena, v, rate > 0),
+                rate > 0 ? TEXT(", growing %.3g%%/month", 100 * rate) : "");
+}
+
+const char *ha_enough_meaning(struct sim_arena *arena,
+                              const struct ha_capacity_decision *d)
+{
+    return TEXT(
+        "All pods fit, and those that can move find a node in a drain or after %s.",
+        ha_reserve_failure(arena, &d->focus->c->today, d->aim));
+}
