@@ -246,14 +246,20 @@ static void put_words(struct drawing *d)
                    NULL);
         return;
     }
-    plot_title(d->chart, all->title, all->subtitle);
-    plot_foot(
-        d->chart,
-        sim_arena_printf(&d->arena, "%s%s",
-                         has_star(d) ? "* A failure may still cause downtime. " : "",
-                         type != NULL
-                             ? plot_words("The workers are %s.", ha_short(type, 24).s).s
-                             : ""));
+    const char *star = has_star(d) ? "* A failure may still cause downtime. " : "";
+    const struct ha_name foot =
+        type != NULL ? plot_words("%sThe workers are %s.", star, ha_short(type, 24).s)
+                     : plot_words("%s", star);
+    const uint32_t n_words = plot_title_words(d->chart, all->title, all->subtitle);
+
+    /* The type gives way to the caveats first, and then the subtitle. */
+    plot_title(d->chart, all->title,
+               d->chart->remark == NULL ||
+                       n_words + plot_count_words(star) <= PLOT_MOST_WORDS
+                   ? all->subtitle
+                   : NULL);
+    plot_foot(d->chart,
+              n_words + plot_count_words(foot.s) <= PLOT_MOST_WORDS ? foot.s : star);
 }
 
 static struct plot_font label_font(const struct drawing *d, unsigned color,
