@@ -383,7 +383,8 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d
     if (!patch->has_changes) {
         return;
     }
-    if (!patch->has_diff && !ha_lint_is_rendered(patch->lint)) {
+    if (ha_source_is_flags(patch->files.file[0]) ||
+        (!patch->has_diff && !ha_lint_is_rendered(patch->lint))) {
         (void)cli_add_obstacle(doc, patch->lint, patch->files);
         return;
     }
