@@ -130,6 +130,7 @@ def check_size(design, settings, most_zones, most_members):
     zones = given["zones"].count(",") + 1 if "zones" in given else zones
     members = int(given.get(DEPLOYED, given.get(design.path, design.members)))
     nodes = zones * int(given.get("host.whatIf.nodes", 0)) or design.nodes
+    nodes += sum(int(n) for key, n in given.items() if key.startswith("host.whatIf.addNodes."))
     assert zones <= most_zones, f"{zones} zones, but {most_zones} are enough"
     assert members <= most_members, f"{members} members, but {most_members} are enough"
     has_quorum = design.path in (REPLICAS, DEPLOYED) and \

@@ -225,7 +225,19 @@ static bool is_enough(struct ha_completion *c, struct ha_variant variant, uint32
     return true;
 }
 
-/* Equal zones may hold more than today's n workers. This takes one from each of the
+static uint32_t largest_quorum(const struct ha_design *design)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        if (ha_workload_votes(design, design->workload[i])) {
+            n = (uint32_t)fmax(n, design->workload[i]->replicas);
+        }
+    }
+    return n;
+}
+
+/* Equal zones may hold more than the n workers that are wanted. This takes one from each of the
  * last zones, as --nodes spreads them, if the design is still enough then. */
 static void keep_total(struct ha_completion *c, uint32_t n)
 {
@@ -283,8 +295,10 @@ static bool find_nodes(struct ha_completion *c, struct ha_variant variant,
     }
     ha_words_add(&c->by_hand, ARENA, nodes_setting(c, enough));
     note_rule(c, "nodes");
-    if (c->changes_zones) {
-        keep_total(c, today.n);
+    const uint32_t n_members = largest_quorum(c->root->lint.design);
+
+    if (c->changes_zones || n_members > today.n) {
+        keep_total(c, (uint32_t)fmax(today.n, n_members));
     }
     return true;
 }

@@ -39,12 +39,12 @@ follow() {
     "$root/tests/oracle/advised_designs.py" "$NINES" 6 8 "${short[@]}" # more: make soak-advice
 }
 
-@test "five members get three zones, six nodes and a spread rule, in rows that come last" {
+@test "five members get three zones, five nodes and a spread rule, in rows that come last" {
     host aws a,b 2
     answers 3 '(.designs | length) == 2 and (.advice.summary |
-        (.headline | startswith("Run 5 replicas on 6 nodes in 3 zones, spread the control plane over the nodes, and make "))
+        (.headline | startswith("Run 5 replicas on 5 nodes in 3 zones, spread the control plane over the nodes, and make "))
         and [.rows[].proposed] == [false, false, false, true] and .rows[-1].recommended
-        and (.rows[-1].cluster_usd_per_month - .rows[0].cluster_usd_per_month | . > 550 and . < 570)
+        and (.rows[-1].cluster_usd_per_month - .rows[0].cluster_usd_per_month | . > 275 and . < 285)
         and (.until_then | startswith("Keep 3 replicas")))' \
         compare values.yaml -f host.yaml --replicas 3,5 --survive zone,drain "${short[@]}"
     valid "$root/$schemas/nines-compare-v1.schema.json" out
@@ -158,7 +158,7 @@ END
     # With this variable, glibc overwrites freed memory.
     MALLOC_PERTURB_=165 nines compare values.yaml -f host.yaml --replicas 3,5 --survive zone,drain "${short[@]}"
     expect_code 3
-    out_has 'Recommendation: run 5 replicas on 6 nodes in 3 zones'
+    out_has 'Recommendation: run 5 replicas on 5 nodes in 3 zones'
 }
 
 @test "a plan with an undecided SLO takes the smallest size that needs no migration" {
