@@ -8,6 +8,7 @@
  *     distribution: k3s
  *     nodes: 3
  *     zones: [a, b]
+ *     loadBalancer: {kind: cloud}
  *
  * cluster_flags.c keeps the text in memory, where it is read like the first file of -f.
  * Without --nodes the text has `nodes: null`, so a comparison calls no row current.
@@ -22,6 +23,7 @@
 
 #include "models/design/instance_types.h"
 #include "models/design/sites.h"
+#include "models/readers/control_plane_balancer.h"
 #include "models/text/printable.h"
 #include "models/text/shown_values.h"
 #include "models/text/suggest.h"
@@ -112,6 +114,9 @@ const char *cli_plane_text(struct sim_arena *arena, const struct cli_cluster *c,
     }
     if (type.usd_month >= 0) {
         text = TEXT("%s  price: %.2f/month\n", text, type.usd_month);
+    }
+    if (ha_is_cloud(catalog)) {
+        return TEXT("%sloadBalancer:\n  kind: cloud  # assumed\n", text);
     }
     return TEXT("%s# assumed: a virtual IP as the load balancer (`loadBalancer`)\n",
                 text);

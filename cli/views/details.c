@@ -206,8 +206,9 @@ static void add_load(struct cli_document *doc, const struct ha_design *design)
     }
 }
 
-static void add_backup(struct cli_document *doc, const struct ha_target *target)
+static void add_backup(struct cli_document *doc, const struct ha_summary *s)
 {
+    const struct ha_target *target = s->asked->row->finding.target;
     const struct ha_backup *backup = &target->backup;
 
     if (!target->has_design || !target->design.has_control_plane) {
@@ -216,8 +217,15 @@ static void add_backup(struct cli_document *doc, const struct ha_target *target)
     if (!backup->is_made) {
         cli_below(doc, "There is no backup, because %s is off.", backup->by);
     } else if (backup->is_assumed) {
-        cli_below(doc, "A backup every %s is assumed.",
-                  ha_length_of_time(backup->most_lost_s).s);
+        bool is_common = true;
+
+        for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+            is_common &=
+                r->row->finding.target->backup.most_lost_s == backup->most_lost_s;
+        }
+        cli_below(doc, "A backup every %s is assumed%s.",
+                  ha_length_of_time(backup->most_lost_s).s,
+                  is_common ? "" : cli_text(doc, " for %s", s->asked->name));
     }
 }
 
@@ -266,7 +274,7 @@ static void add_assumptions(struct cli_document *doc, const struct cli_details *
     }
     cli_add_note_list(doc, asked->notes);
     add_load(doc, &asked->design);
-    add_backup(doc, asked);
+    add_backup(doc, s);
     cli_add_sentence(doc, s->cost_basis);
     add_warnings(doc, s, &rows);
 }

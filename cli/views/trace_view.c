@@ -284,7 +284,7 @@ static void add_lost_writes(struct cli_document *doc, const struct ha_backup *ba
              ha_length_of_time(backup->most_lost_s).s, backup->by,
              ha_length_of_time(backup->mean_lost_s).s);
     if (backup->is_assumed) {
-        cli_below(doc, "The design schedules no backup. One is assumed: "
+        cli_below(doc, "The input schedules no backup. One is assumed: "
                        "--set catalog.backup.interval=off if you make none.");
     }
 }

@@ -94,7 +94,7 @@ design: [../designs/kubeadm-3-nodes-1-zone.yaml]
 steps:
   - {do: node-crash, target: address leader, for: 10m}
 measure:
-  - {downtime: api-read, expect: {atLeast: 5s, atMost: 15s}}
+  - {downtime: api-read, expect: {atLeast: 15s, atMost: 19s}}
 ---
 apiVersion: nines/v1
 kind: Scenario

@@ -74,6 +74,18 @@ const char *ha_zone_name(struct sim_arena *arena, const struct ha_design *design
     return name;
 }
 
+uint32_t ha_zones_in_use(const struct ha_host *host, uint32_t n_nodes)
+{
+    struct ha_host first = *host;
+    uint32_t n = 0;
+
+    first.n_nodes = n_nodes;
+    for (uint32_t z = 0; z < host->n_zones; z++) {
+        n += has_nodes(&first, host->zone[z].name);
+    }
+    return n;
+}
+
 /* Own machines are spread over the first zones, and new ones if there are fewer. */
 const char *ha_zones_setting(struct sim_arena *arena, const struct ha_design *design,
                              uint32_t n)

@@ -26,6 +26,10 @@ double ha_sites_usd_month(const struct ha_design *design);
 const char *ha_zone_name(struct sim_arena *arena, const struct ha_design *design,
                          uint32_t z);
 
+/* Returns how many zones hold one of the host's first `n_nodes` nodes. A control plane
+ * may list more zones than it has machines. */
+uint32_t ha_zones_in_use(const struct ha_host *host, uint32_t n_nodes);
+
 /* Returns the setting that gives a design n zones, on any form of host. */
 const char *ha_zones_setting(struct sim_arena *arena, const struct ha_design *design,
                              uint32_t n);

@@ -37,6 +37,7 @@
 
 #include "models/design/fields.h"
 #include "models/design/outside.h"
+#include "models/readers/control_plane_balancer.h"
 #include "models/readers/control_plane_timers.h"
 #include "models/readers/installed.h"
 #include "models/readers/machine_order.h"
@@ -109,6 +110,7 @@ void ha_control_plane_adopt(struct ha_layers *l)
 
     ha_zones_set_count(l, "zones", "nodes");
     ha_zones_set_count(l, "etcd.zones", "etcd.members");
+    ha_balancer_settle(l);
     if (!is_standalone(l->values)) {
         return;
     }
@@ -502,6 +504,7 @@ void ha_control_plane_warn(struct ha_design *design, const struct ha_layers *l)
     const char *holder = ha_yaml_text_at(l->control_plane, "loadBalancer.node");
     const char *last = design->host.node[design->vcluster.cp->replicas - 1].name;
 
+    ha_balancer_warn(design);
     if (holder[0] != '\0' && strcmp(holder, last) != 0) {
         ha_design_warn(
             design,

@@ -19,6 +19,7 @@
 
 #include "models/design/outside.h"
 #include "models/design/service_needs.h"
+#include "models/design/sites.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/chart/values.h"
 #include "models/design/syncer.h"
@@ -159,7 +160,7 @@ static void write_about(struct ha_design *design)
 {
     const struct ha_vcluster *vc = &design->vcluster;
     struct sim_arena *arena = &design->arena;
-    const uint32_t n_zones = design->host.n_zones;
+    const uint32_t n_zones = ha_zones_in_use(&design->host, design->host.n_nodes);
 
     design->about = sim_arena_printf(
         arena, "%u control-plane %s%s%s, %s", vc->cp->replicas, design->nouns.replica,

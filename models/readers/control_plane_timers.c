@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/text/shown_values.h"
 #include "models/text/yaml_reader.h"
 
 /* etcd checks these at its start: server/embed/config.go. */
@@ -16,18 +17,19 @@
 
 /* From the loss of the holder's node until another node has the address. */
 static const struct {
-    const char *vip;
+    const char *names; /* the program, and the distributions that ship it */
     double min_s, max_s;
 } movers[] = {
-    /* A lease of 5 s in the manifests that it generates, of 15 s in those of Cluster
-     * API providers (kube-vip: cmd/kube-vip.go; kubernetes-sigs/cluster-api#4365). */
-    {"kube-vip", 5, 15},
+    /* Since version 1.1.0, its lease is 15/10/2 s (kube-vip: cmd/kube-vip.go). Most
+     * takeovers of such a lease take this long (tests/data/timing/lease_failover.csv). */
+    {"kube-vip", 15, 19},
     /* An etcd session of 60 s, renewed every 20 s (siderolabs/talos:
      * network/operator/vip.go; etcd: client/v3/concurrency/session.go). */
     {"talos", 40, 60},
     /* Three advertisements, one a second, and a skew of 0.6 s, less the age of the last
-     * one (RFC 5798, Master_Down_Interval, with priority 100). */
-    {"keepalived", 2.6, 3.6},
+     * one (RFC 5798, Master_Down_Interval, with priority 100). k0s keeps that interval
+     * (k0sproject/k0s: pkg/apis/k0s/v1beta1/cplb.go). */
+    {"keepalived|k0s", 2.6, 3.6},
 };
 
 static bool has(const struct ha_yaml *tree, const char *path)
@@ -87,6 +89,21 @@ int ha_control_plane_check_timers(const struct ha_yaml *tree, struct sim_err *er
     return code;
 }
 
+/* K3s and RKE2 save snapshots of their own etcd on each server's disk. Those of a single
+ * server are lost with its data, so they do not count. */
+static void plan_snapshots(struct ha_design *design, const struct ha_yaml *tree)
+{
+    struct ha_param_value *hours = &design->catalog.value[HA_PARAM_BACKUP_INTERVAL];
+
+    if (is_patient(tree) && design->vcluster.cp->replicas > 1 &&
+        design->vcluster.store != &ha_stores[HA_STORE_ETCD_NODES]) {
+        hours->lo = hours->mid = hours->hi = 12;
+        hours->confidence = "H";
+        hours->source = "The default of --etcd-snapshot-schedule-cron in K3s and RKE2 "
+                        "(RKE2 documentation, Backup and Restore).";
+    }
+}
+
 /* ---- the virtual address ---- */
 
 static struct ha_delay_range address_moves(const struct ha_yaml *tree)
@@ -104,7 +121,7 @@ static struct ha_delay_range address_moves(const struct ha_yaml *tree)
     }
     vip = vip[0] != '\0' ? vip : ha_yaml_text_at(tree, "distribution");
     for (size_t k = 0; k < sizeof(movers) / sizeof(movers[0]); k++) {
-        i = strcmp(movers[k].vip, vip) == 0 ? k : i;
+        i = ha_is_among(vip, movers[k].names) ? k : i;
     }
     return (struct ha_delay_range){true, movers[i].min_s, movers[i].max_s};
 }
@@ -130,9 +147,12 @@ void ha_control_plane_read_timers(struct ha_design *design,
         fmax(time_at(tree, "loadBalancer.healthCheck", 0), SHORTEST_CHECK_S);
     vc->cp->health_check_s = vc->readiness_act_s;
     vc->has_address = is_vip && vc->cp->replicas > 1;
-    if (vc->has_address) {
+    /* A single node has a virtual address only if the input says so. */
+    if (vc->has_address || (is_vip && (has(written, "loadBalancer.kind") ||
+                                       has(written, "loadBalancer.vip")))) {
         vc->address_moves = address_moves(tree);
     }
+    plan_snapshots(design, tree);
     if (!vc->store->is_raft) {
         warn_of(design, written, "etcd.heartbeat", "one node uses SQLite");
         warn_of(design, written, "etcd.electionTimeout", "one node uses SQLite");

@@ -301,6 +301,7 @@ bool ha_host_lacks_size(const struct ha_design *design)
 static void note_machines(struct ha_design *design)
 {
     const struct ha_yaml *zones = ha_yaml_get(design->keys.document, "zones");
+    const struct ha_yaml *kind = ha_yaml_at(design->keys.document, "loadBalancer.kind");
     const char *n = ha_yaml_text_at(design->values, "nodes");
 
     if (ha_host_lacks_size(design)) {
@@ -311,11 +312,14 @@ static void note_machines(struct ha_design *design)
         ha_design_note_as(design, ha_assumed(HA_DECISIVE, "%u zones", zones->n),
                           "%u zones are assumed (--zones)", zones->n);
     }
-    if (ha_yaml_is_null(ha_yaml_at(design->keys.document, "loadBalancer.kind"))) {
+    if (ha_yaml_is_null(kind)) {
         ha_design_note_as(
             design, ha_assumed(HA_DECISIVE, "a virtual IP as the load balancer"),
             "the load balancer is assumed to be a virtual IP that moves between the "
             "nodes; for a managed one, add --set loadBalancer.kind=cloud");
+    } else if (is_of_flags(kind)) {
+        ha_design_note_as(design, ha_assumed(HA_DECISIVE, "a cloud load balancer"),
+                          "a cloud load balancer is assumed (loadBalancer.kind)");
     }
 }
 

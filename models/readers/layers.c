@@ -509,6 +509,12 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
         is_object(doc, kind) || ha_app_is_adopted(doc)) {
         return add_object(l, doc, path, err);
     }
+    /* Only Kubernetes objects have metadata. */
+    if (!is_own_kind(kind) && ha_yaml_is_null(ha_yaml_get(doc, "apiVersion")) &&
+        ha_yaml_get(doc, "metadata") != NULL) {
+        return ha_yaml_error(err, doc, "this %.60s has no apiVersion: add that key",
+                             kind);
+    }
     if (!is_own_kind(kind)) {
         return unknown_kind(kind_node, err);
     }

@@ -89,8 +89,7 @@ static struct ha_hinted unpriced_site(const struct ha_decision *d)
     if (!more.adds_site) {
         return ha_unhinted(NULL);
     }
-    return ha_with_hint(d->arena, TEXT("The price of %s is not included", more.sites),
-                        ": give it under \"sites\"");
+    return ha_unhinted(TEXT("The price of %s is not included.", more.sites));
 }
 
 static struct ha_hinted unread(const struct ha_decision *d)

@@ -56,8 +56,9 @@ static struct requirement slo_of(struct sim_arena *arena, const struct ha_decisi
 
 static struct requirement recovery_of(struct sim_arena *arena,
                                       const struct ha_objectives *limit,
-                                      const struct ha_recovery *r, bool is_rto)
+                                      const struct ha_target *target, bool is_rto)
 {
+    const struct ha_recovery *r = &target->recovery;
     const bool is_met =
         is_rto ? ha_recovery_meets_rto(r, limit) : ha_recovery_meets_rpo(r, limit);
     const enum ha_verdict verdict = is_met ? HA_SLO_MET : HA_SLO_MISSED;
@@ -70,6 +71,9 @@ static struct requirement recovery_of(struct sim_arena *arena,
                         ha_about(r->rto_p95_s, 2).s);
     } else if (isinf(r->rpo_most_s)) {
         evidence = "A recovery loses all writes.";
+    } else if (target->backup.is_assumed &&
+               r->rpo_most_s == target->backup.most_lost_s) {
+        evidence = TEXT("A backup every %s is assumed.", ha_about(r->rpo_most_s, 2).s);
     } else if (r->rpo_most_s > 0) {
         evidence =
             TEXT("A recovery loses up to %s of writes.", ha_about(r->rpo_most_s, 2).s);
@@ -91,7 +95,6 @@ static struct requirements requirements_of(struct sim_arena *arena,
                                            const struct ha_table_row *r)
 {
     const struct ha_objectives *limit = &d->wishes.path.objectives;
-    const struct ha_recovery *recovery = &r->row->finding.target->recovery;
     struct requirements all = {.n = 0};
 
     if (d->slo.is_asked) {
@@ -108,10 +111,10 @@ static struct requirements requirements_of(struct sim_arena *arena,
             NULL};
     }
     if (limit->has_rto) {
-        all.of[all.n++] = recovery_of(arena, limit, recovery, true);
+        all.of[all.n++] = recovery_of(arena, limit, r->row->finding.target, true);
     }
     if (limit->has_rpo) {
-        all.of[all.n++] = recovery_of(arena, limit, recovery, false);
+        all.of[all.n++] = recovery_of(arena, limit, r->row->finding.target, false);
     }
     return all;
 }

@@ -374,7 +374,7 @@ static const char *with_design(const struct ha_decision *d,
     const uint32_t n_zones = row->finding.target->design.host.n_zones;
     const char *words = TEXT("With %s", ha_short(ha_design_words(d, row), 40).s);
 
-    if (n_zones > 0 && strstr(words, "zone") == NULL &&
+    if (row->finding.target->design.host.n_nodes > 1 && strstr(words, "zone") == NULL &&
         n_zones < d->row[d->chosen].finding.target->design.host.n_zones) {
         return TEXT("%s in %u zone%s", words, n_zones, n_zones > 1 ? "s" : "");
     }

@@ -202,13 +202,15 @@ const char *ha_design_words(const struct ha_decision *d,
     const uint32_t n = ha_design_varied(design)->replicas;
     const char *size = ha_replicas_title(d->arena, design, n);
     const char *name = is_resized || is_counted ? size : row->title;
-    /* A name that counts the API servers must not hide an etcd of another size, or that
+    const bool is_external = design->vcluster.store == &ha_stores[HA_STORE_ETCD_NODES];
+    /* A name that counts the API servers must not hide an etcd of another size or on further machines, or that
      * only etcd changes. */
     const bool hides_etcd =
         n_members > 0 && ha_design_varied(design) == design->vcluster.cp &&
         strstr(name, size) != NULL && strstr(name, "member") == NULL &&
-        (n_members != n || (ha_etcd_members(now) > 0 && ha_etcd_members(now) != n &&
-                            now->vcluster.cp->replicas == n));
+        (n_members != n || (is_external && strstr(name, "etcd") == NULL) ||
+         (ha_etcd_members(now) > 0 && ha_etcd_members(now) != n &&
+          now->vcluster.cp->replicas == n));
 
     return hides_etcd ? TEXT("%s, %u-member etcd", name, n_members) : name;
 }

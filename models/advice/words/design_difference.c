@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "models/advice/words/decision_words.h"
+#include "models/design/sites.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -101,7 +102,8 @@ const char *ha_difference_words(struct sim_arena *arena, const struct ha_design 
         }
     }
     add_count(&all, arena, from->host.n_nodes, to->host.n_nodes, "node");
-    add_count(&all, arena, from->host.n_zones, to->host.n_zones, "zone");
+    add_count(&all, arena, ha_zones_in_use(&from->host, from->host.n_nodes),
+              ha_zones_in_use(&to->host, to->host.n_nodes), "zone");
     for (uint32_t i = 0; i < all.n; i++) {
         const char *mark = i + 1 < all.n ? "," : ", and";
 

@@ -313,10 +313,12 @@ static void fill_control_plane(struct capi *c)
                                "3 members of the external etcd (--set etcd.members=N)");
         }
     }
-    if (c->catalog != NULL || has_balancer(c)) {
+    const bool is_managed = c->catalog != NULL || has_balancer(c);
+
+    if (is_managed || has_kube_vip(c)) {
         ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "loadBalancer"), "kind",
-                     "cloud", NULL);
-    } else if (!has_kube_vip(c)) {
+                     is_managed ? "cloud" : "vip", NULL);
+    } else {
         ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "a virtual address"),
                            "a virtual address (--set loadBalancer.kind=cloud)");
     }

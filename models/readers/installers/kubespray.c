@@ -336,6 +336,10 @@ static void read_settings(struct inventory *inv)
     if (ha_is_among(ha_yaml_text_at(vars, "kube_vip_controlplane_enabled"), yes) &&
         ha_is_among(ha_yaml_text_at(vars, "kube_vip_enabled"), yes)) {
         inv->all.entrance = HA_ENTRANCE_VIP;
+        /* Its own lease is 5/3/1 s (roles/kubernetes/node/defaults/main.yml). */
+        if (ha_yaml_get(vars, "kube_vip_leaseduration") == NULL) {
+            inv->all.vip_failover = "6s";
+        }
     } else if (ha_yaml_get(vars, "loadbalancer_apiserver") != NULL) {
         inv->all.entrance = HA_ENTRANCE_UNKNOWN;
     }

@@ -340,6 +340,12 @@ static void fill_entrance(struct ha_draft *d, const struct ha_machines *all)
         ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "a virtual address"),
                            "a virtual address (--set "
                            "loadBalancer.kind=machine)");
+    } else if (all->entrance == HA_ENTRANCE_VIP && !has_several) {
+        ha_draft_set(d, ha_draft_part(d, d->tree, "loadBalancer", HA_YAML_MAP), "kind",
+                     "vip", NULL);
+    } else if (all->vip_failover != NULL) {
+        ha_draft_set(d, ha_draft_part(d, d->tree, "loadBalancer", HA_YAML_MAP),
+                     "failover", all->vip_failover, NULL);
     }
 }
 

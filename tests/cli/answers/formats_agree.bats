@@ -123,7 +123,7 @@ setup() {
     out_has "Recommendation: keep the design"
     grep -E '^Option +3 nodes and etcd in 3 zones' <<<"$out"
     nines compare "$BATS_TEST_TMPDIR/plane.yaml" --replicas 3,5 --slo 99.99 --precision 20% -j 1
-    grep -E '^> 3 nodes .*  not met ' <<<"$out"
+    grep -E '^> 3 nodes, .*  not met ' <<<"$out"
 }
 
 @test "Cluster API's control plane costs what its type of machine does" {

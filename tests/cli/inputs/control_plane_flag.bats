@@ -42,7 +42,7 @@ pasted() {
 
 @test "the defaults of --control-plane are assumptions until they are set" {
     nines run --control-plane talos "${quick[@]}"
-    says "3 nodes; 3 zones; a virtual IP as the load balancer; AWS failure rates"
+    says "3 nodes; 3 zones; a cloud load balancer; AWS failure rates"
     nines run --control-plane talos --nodes 5 --zones 1 --node-type n2-standard-8 \
         --set loadBalancer.kind=cloud "${quick[@]}"
     says "Assumptions GCP failure rates"

@@ -57,7 +57,8 @@ Test(design_control_plane, nodes_go_round_the_zones, .fini = done)
     }
     cr_assert_eq(d->vcluster.store, &ha_stores[HA_STORE_ETCD_STACKED]);
     cr_assert_eq(d->host.storage_class[0].provisioner, HA_STORAGE_LOCAL);
-    cr_assert_eq(d->n_warnings, 0);
+    cr_assert_eq(d->n_warnings, 1);
+    cr_assert_not_null(strstr(d->warning[0], "virtual IP cannot move between AWS"));
 }
 
 Test(design_control_plane, replicas_of_the_command_line_are_nodes, .fini = done)

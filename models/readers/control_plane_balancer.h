@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The load balancer that a control plane has by default, and where it cannot work. */
+#ifndef HA_CONTROL_PLANE_BALANCER_H
+#define HA_CONTROL_PLANE_BALANCER_H
+
+#include "models/readers/layers.h"
+
+/* Returns true if the catalogue of this name is a cloud's. NULL means the default. */
+bool ha_is_cloud(const char *catalog);
+
+/* Withdraws the cloud's load balancer that the flags have assumed, if a later setting
+ * leaves the cloud or describes a virtual IP. */
+void ha_balancer_settle(struct ha_layers *l);
+
+/* Warns if the virtual IP of the design would have to move between zones of AWS. */
+void ha_balancer_warn(struct ha_design *design);
+
+#endif
