@@ -15,6 +15,7 @@
 #define RARE_FRAC 0.1
 #define LONG_GAP  3.0  /* The long outages are this many times as long as all others, */
 #define LONG_FRAC 0.05 /* and more than this share of all. */
+#define FAR_S     600.0 /* Outages that differ by less are much the same to a reader. */
 
 /* The times are sorted, and none is a stop. */
 static double median_failover(const double *pause_s, uint32_t n)
@@ -36,7 +37,7 @@ static double median_of_long(const double *down_s, uint32_t n)
     for (uint32_t k = n / 2; k > LONG_FRAC * n; k--) {
         n_long = down_s[n - k] > LONG_GAP * down_s[n - k - 1] ? k : n_long;
     }
-    return n > 0 ? down_s[n - 1 - n_long / 2] : 0;
+    return down_s[n - 1 - n_long / 2];
 }
 
 struct ha_stops ha_stops_count(double *downtime_s, double *down_s, uint32_t n)
@@ -63,8 +64,13 @@ struct ha_stops ha_stops_count(double *downtime_s, double *down_s, uint32_t n)
         }
         stops.down_s = down_s[n - 1 - stops.n_down / 2];
     }
-    stops.long_s = median_of_long(
-        (down_s != NULL ? down_s : downtime_s) + n - stops.n_down, stops.n_down);
+    if (stops.n_down > 0) {
+        const double *own_s = (down_s != NULL ? down_s : downtime_s) + n - stops.n_down;
+        const double short_s = own_s[(uint32_t)(RARE_FRAC * stops.n_down)];
+
+        stops.long_s = median_of_long(own_s, stops.n_down);
+        stops.is_mixed = stops.long_s > fmin(stops.down_s, LONG_GAP * short_s + FAR_S);
+    }
     return stops;
 }
 
@@ -169,8 +175,8 @@ struct ha_text ha_stops_length(const struct ha_stops *stops)
         return (struct ha_text){"never ends"};
     }
     if (stops->n_down > 0) {
-        snprintf(text.s, sizeof(text.s), "%s%.24s",
-                 down_s > stops->down_s ? "up to " : "", down_time(down_s).s);
+        snprintf(text.s, sizeof(text.s), "%s%.24s", stops->is_mixed ? "up to " : "",
+                 down_time(down_s).s);
     }
     return text;
 }

@@ -40,9 +40,10 @@ struct ha_stops {
     /* The median downtime in those n_down placements. It is infinite for an outage that
      * never ended, and 0 if n_down is 0. */
     double down_s;
-    /* If the outages fall into short and far longer ones, this is the median of the
-     * long ones. Otherwise it equals down_s. */
+    /* If a minority of the outages are far longer than the others, this is their
+     * median. Otherwise it equals down_s. */
     double long_s;
+    bool is_mixed; /* True if many outages are far shorter than long_s. */
     /* True if there are two zones and, in every placement, the outage of exactly one of
      * them takes the service down. */
     bool is_one_of_two;
@@ -88,7 +89,7 @@ struct ha_name ha_node_words(const char *node);
  * like "zone-3" that already has the word. */
 const char *ha_zone_noun(const char *zone);
 
-/* Returns how long the service is down: "7 h", "never ends", or "up to 7 h" if most
+/* Returns how long the service is down: "7 h", "never ends", or "up to 7 h" if many
  * outages are far shorter. Returns "" if it stays up. */
 struct ha_text ha_stops_length(const struct ha_stops *stops);
 

@@ -146,3 +146,14 @@ Test(stops, long_outages_are_not_hidden_by_more_short_ones)
     cr_expect_str_eq(ha_stops_effect(&mixed).s, "down up to 8 h (60% risk)");
     cr_expect_eq(ha_stops_count(smooth_s, NULL, 7).long_s, 800);
 }
+
+Test(stops, hours_do_not_get_the_risk_of_minutes)
+{
+    double mixed_s[] = {0, 0, 400, 410, 420, 10800, 10800, 10800, 10800, 10800};
+    double brief_s[] = {70, 70, 300, 300, 300};
+    const struct ha_stops mixed = ha_stops_count(mixed_s, NULL, 10);
+    const struct ha_stops brief = ha_stops_count(brief_s, NULL, 5);
+
+    cr_expect_str_eq(ha_stops_effect(&mixed).s, "down up to 3 h (80% risk)");
+    cr_expect(!brief.is_mixed);
+}
