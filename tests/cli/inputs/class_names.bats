@@ -4,6 +4,9 @@
 
 load ../helpers
 
+# Members that are kept apart may use local disks.
+one=(--set controlPlane.statefulSet.highAvailability.replicas=1)
+
 # with_class CLASS COMMAND FLAG...: runs the command on an embedded etcd with this class.
 with_class() {
     file class.yaml <<<"controlPlane: {statefulSet: {persistence: {volumeClaim: {storageClass: $1}}}}"
@@ -21,16 +24,16 @@ with_class() {
 }
 
 @test "the word lvm alone does not make a class local" {
-    with_class linstor-csi-lvm-thin-r3 lint --no-price -o json
+    with_class linstor-csi-lvm-thin-r3 lint "${one[@]}" --no-price -o json
     out_has '"findings"'
     refute out_has node-local-data
 }
 
 @test "lint warns of a class by its name, but no patch rests on that" {
     for pair in slow-hdd:slow-disk {local-path,openebs-lvm,openebs-lvmpv,lvms-vg1,csi-driver-lvm-striped}:node-local-data; do
-        with_class "${pair%:*}" lint --no-price -o json
+        with_class "${pair%:*}" lint "${one[@]}" --no-price -o json
         out_has "\"${pair#*:}\""
-        with_class "${pair%:*}" lint --no-price --fix --step "${pair#*:}"
+        with_class "${pair%:*}" lint "${one[@]}" --no-price --fix --step "${pair#*:}"
         refute grep '^+.*gp3' <<<"$out"
     done
 }
