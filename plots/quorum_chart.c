@@ -6,7 +6,7 @@
  * it and has no end.
  *
  * A loss may be a second between two drains, or hours in a zone outage. So each row
- * also has the median length and the main cause. A last row shows the outages that the
+ * also has its main cause. A last row shows the outages that the
  * others leave out, because they take every size.
  */
 #include <math.h>
@@ -21,9 +21,8 @@
 #define MOST_ROW_PX  76
 #define DOT_PX       14
 #define OPEN_PX      36  /* beyond the end of the scale, for a bound */
-#define FIGURE_X     652 /* The figure and the length end here, and the cause begins. */
-#define LENGTH_X     748
-#define CAUSE_X      764
+#define FIGURE_X     652 /* The figure ends here. */
+#define CAUSE_X      690
 #define TIC_PX       44  /* Tics that are closer get every second label. */
 #define SCALE_X      240 /* The scale begins here, or later if the names are long. */
 #define MOST_SCALE_X 330
@@ -75,32 +74,24 @@ struct line {
     bool is_last; /* It has the scale below it. */
 };
 
-/* On a phone, the length and the cause share a line below the name. */
+/* On a phone, the cause stands below the name. */
 static void put_texts(struct plot_chart *chart, struct line line, struct plot_font font,
                       double y, double below_y)
 {
     const double edge = chart->margin + PLOT_PAD_PX;
-    const double median_s = line.r->row->losses.median_s;
-    const struct ha_text length =
-        median_s > 0 ? ha_about(median_s, 2) : (struct ha_text){"-"};
-    struct plot_font small = {.size = chart->small_px};
+    const struct plot_font small = {.size = chart->small_px};
 
     font.align = PLOT_RIGHT;
     plot_label(chart, chart->shape == PLOT_PHONE ? chart->width - edge : FIGURE_X, y,
                font, ha_quorum_cell(line.r).s);
     if (chart->shape == PLOT_PHONE) {
-        plot_label(chart, edge, below_y, small,
-                   median_s > 0
-                       ? plot_words("median %s; mainly %s", length.s, line.cause).s
-                       : line.cause);
+        plot_label(chart, edge, below_y, small, line.cause);
         return;
     }
     const struct plot_lines cause =
         plot_wrap(line.cause, small, chart->width - edge - CAUSE_X, 2);
 
     plot_label_lines(chart, CAUSE_X, y, small, &cause);
-    small.align = PLOT_RIGHT;
-    plot_label(chart, LENGTH_X, y, small, length.s);
 }
 
 /* On a phone, the mark stands below the texts. */
@@ -218,8 +209,6 @@ bool plot_chart_quorum(const struct plot_designs *designs, struct plot_chart *ch
                        "Years between two losses");
     if (chart->shape != PLOT_PHONE) {
         plot_table_heading(chart, FIGURE_X, PLOT_RIGHT, chart->width, "Once in");
-        plot_table_heading(chart, LENGTH_X, PLOT_RIGHT, LENGTH_X - FIGURE_X,
-                           "Median length");
         plot_table_heading(chart, CAUSE_X, PLOT_LEFT, chart->width, "Main cause");
     }
     put_rows(chart, designs, scale, left);

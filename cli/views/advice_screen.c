@@ -15,7 +15,13 @@ static void say_health(struct cli_advice_screen *s)
     bool is_partial = false;
 
     for (const struct ha_advice_row *row = d->shown + d->n; row-- > d->shown;) {
-        is_partial |= !row->is_fixed && row->finding.result->is_partial;
+        /* A row that has lost the choice needs no precision, unless time cut it short. */
+        const bool matters = s->occasion != HA_FOR_CHOICE || !d->recommends ||
+                             row->written == d->today ||
+                             !row->finding.result->is_repeatable ||
+                             row->judgement.slo_reason == HA_REASON_NOISE;
+
+        is_partial |= matters && !row->is_fixed && row->finding.result->is_partial;
         if (cli_row_may_warn(d, row) && ha_focus(&row->finding)->is_flagged) {
             flagged = row;
         }

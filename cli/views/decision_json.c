@@ -3,7 +3,7 @@
  * The summary for programs: `advice.summary` in the JSON of run, compare, plan and
  * lint.
  *
- * The table of a screen begins with the current design. This list has the same rows in
+ * The table of a screen is ordered by size. This list has the same rows in
  * the order of the command line, which scripts rely on.
  */
 #include "cli/views/decision_json.h"

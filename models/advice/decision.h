@@ -149,7 +149,7 @@ struct ha_decision {
     /* The index of the row for the user's design, where the path begins. */
     uint32_t start;
     /* The index of the row that the user asks about. It equals `start`, unless
-     * `run --replicas` names another size. */
+     * `run --replicas` names another size, or the input has no size at all. */
     uint32_t asked;
     /* True if the recommendation is to keep the design in the user's files, possibly
      * with some steps applied. */

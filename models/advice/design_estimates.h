@@ -286,6 +286,14 @@ struct ha_estimates *ha_estimates_copy(const struct ha_estimates *e);
  * simulation as configured. */
 const struct ha_variant *ha_candidate_run(const struct ha_candidate *d);
 
+/* The kinds of figure that a table prints for each row. A frequency is the risk of an
+ * outage in a drill, or the rate of lost quorums. A length is that of such an outage. */
+enum ha_printed { HA_PRINTED_DOWNTIME, HA_PRINTED_FREQUENCY, HA_PRINTED_LENGTH };
+
+/* Returns true if two figures differ only by noise, so that the text prints one for
+ * both. `more` is their difference; for times, as a share of one of them. */
+bool ha_reads_alike(enum ha_printed kind, struct sim_estimate more);
+
 /* Returns the row whose downtime the text and the slides print for this row. */
 const struct ha_advice_row *ha_printed_row(const struct ha_advice_row *row);
 

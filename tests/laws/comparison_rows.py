@@ -69,7 +69,7 @@ def shown_rows(summary, markdown):
     """The titles in the tables, and the marked one. "Do A; until then, B" has a further row for
     A, which is done by hand. The rows of the JSON are the designs that settings can make."""
     rows = printed_rows(summary["rows"], markdown)
-    titles = [row["title"] for row in sorted(rows, key=lambda row: not row["current"])]
+    titles = [row["title"] for row in rows]
     by_hand, until_then, _ = summary["headline"].partition("; until then")
     if until_then:
         marked = by_hand[0].lower() + by_hand[1:]
@@ -85,7 +85,8 @@ def check_tables(text, markdown, summary):
     names = [one_line(cell).removesuffix(" (current)") for cell in cells]
     assert sorted(name.removeprefix("> ") for name in names) == sorted(titles), \
         f"Markdown has the rows {names}"
-    assert names[0].removeprefix("> ") == titles[0], "Markdown begins with another row"
+    sizes = [int(size) for name in names for size in re.findall(r"^(?:> )?(\d+) ", name)]
+    assert sizes == sorted(sizes), f"Markdown has the sizes {sizes}"
     assert f"> {marked}" in names, "Markdown marks another row"
     assert re.search(r"^> (.*?)(  | \(current|$)", text, re.MULTILINE)[1] in marked, \
         "the text marks another row"

@@ -27,7 +27,7 @@ import xml.etree.ElementTree as ET
 
 from followed_advice import block_yaml, main, random_application, random_host, random_vcluster
 from slide_titles import CHARTS, SECONDS, TIME, as_printed, block, times
-from independent_rows import one_digit, own_cell
+from independent_rows import one_digit, shared_cell
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "cli"))
 import chart_texts  # noqa: E402
@@ -143,14 +143,15 @@ def check_figures(text, *trees):
 
 def check_losses(text, row, rows):
     """A time between losses has one digit. It follows from the row's estimate, or from that of a
-    size that may lose fewer members. Returns the text without it."""
+    size that may lose no more members. Returns the text without it."""
     found = re.search(LOSSES, text)
     if not found or (row["quorum"] or {}).get("losses_per_year") is None:
         return text
     years = float(found[2].replace(",", "")) / (1 if found[3].startswith("y") else 365.25)
     lenders = [other["quorum"] for other in rows if other is row or (
         other["quorum"] and other["quorum"]["may_lose"] < row["quorum"]["may_lose"])]
-    cells = [own_cell(quorum["losses_per_year"]) for quorum in lenders if quorum["losses_per_year"]]
+    known = [other["quorum"] for other in rows if (other["quorum"] or {}).get("losses_per_year")]
+    cells = [shared_cell(quorum, [twin]) for quorum in lenders if quorum in known for twin in known]
     rate = row["quorum"]["losses_per_year"]
     if max(cells)[0] > one_digit(rate["low"], math.ceil):  # Such a cell cannot be lent.
         cells.append((one_digit(rate["high"], math.floor), True))
@@ -159,7 +160,7 @@ def check_losses(text, row, rows):
 
 
 def check_quorum(page, rows, n_zones):
-    """Each row has its own figure and length, and the title has the figure of the recommended row.
+    """Each row has its own figure, and the title has the figure of the recommended row.
     The last row has the outages that the others leave out."""
     names = [box["name"] for box in block("quorum", "boxes") if box["kind"] == "rule"]
     assert names.pop() == "Every size", names
@@ -170,10 +171,6 @@ def check_quorum(page, rows, n_zones):
     assert len(figures) == len(shown) >= 2, page
     for text, row in zip(figures, shown):
         assert check_losses(text.text, row, rows) in ("", "-"), text
-        length, = [other.text for other in page.body
-                   if 652 <= other.left < 755 and abs(other.middle - text.middle) < 2]
-        assert (length == "-") == (row["quorum"]["median_loss_s"] is None), length
-        check_figures(length, {"median_loss_s": row["quorum"]["median_loss_s"]})
     least = min(filter(None, (row["quorum"]["left_out_per_year"] for row in shown)))
     exact = {"quorum": {"losses_per_year": {"estimate": least, "low": least, "high": least},
                         "may_lose": 0}}

@@ -7,7 +7,8 @@
 sizes    A row's estimate of lost quorums is equal whatever the other sizes are. Its cell follows
          from that estimate, unless it repeats the cell of a size that may lose fewer members
          in as many zones. No such larger size reads worse by noise, and each cell lies within its
-         own row's interval. In one zone, Why sets apart the zone outages that the estimate counts.
+         own row's interval. Two rows of one size that differ by noise share a cell.
+         In one zone, Why sets apart the zone outages that the estimate counts.
 columns  Five seeds of the simulation give the same columns. They include the quorum's, and with
          several zones that on a zone outage.
 """
@@ -89,6 +90,21 @@ def own_cell(rate):
     return one_digit(rate["estimate"], lambda x: math.floor(x + 0.5)), False
 
 
+def shared_cell(quorum, others):
+    """Rows of one size whose intervals overlap show the sharper estimate, within both intervals."""
+    rate = quorum["losses_per_year"]
+    for other in others:
+        twin = other["losses_per_year"]
+        if other is not quorum and other["members"] == quorum["members"] \
+                and twin["low"] <= rate["high"] and rate["low"] <= twin["high"]:
+            sharp, vague = sorted([rate, twin], key=lambda own: -own["low"] / own["high"])
+            years, is_bound = own_cell(sharp)
+            moved = min(max(years, one_digit(vague["high"], math.floor)),
+                        one_digit(vague["low"], math.ceil))
+            return moved, is_bound and moved >= years
+    return own_cell(rate)
+
+
 def zones_of(row, n_given):
     named = re.search(r"in (\d+) zones", row["title"])
     return int(named[1]) if named else n_given
@@ -120,7 +136,8 @@ def check_cells(lines, rows, n_zones):
                    and of["losses_per_year"]["low"] <= rate["high"]
                    and rate["low"] <= of["losses_per_year"]["high"]]
         least, most = one_digit(rate["high"], math.floor), one_digit(rate["low"], math.ceil)
-        best = max([own_cell(rate), *smaller])
+        peers = [of for _, of in shown if of["zones"] == quorum["zones"]]
+        best = max([shared_cell(quorum, peers), *smaller])
         assert least <= cell[0] <= most, f"{cell} lies outside the interval of {quorum}"
         assert cell == (best if best[0] <= most else (least, True)), f"{cell} for {quorum}"
 

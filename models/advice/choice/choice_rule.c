@@ -26,8 +26,6 @@
 
 #include "sim/check.h"
 
-#define TIED_PRICE_FRAC 0.1
-
 static bool needs_licence(const struct ha_contender *now,
                           const struct ha_contender *other)
 {
@@ -299,7 +297,7 @@ static bool is_worth_a_change(struct ha_contest *c, uint32_t i)
 static bool is_tie(struct ha_contest *c, uint32_t i, uint32_t leader)
 {
     const struct ha_contender *first = &c->offer[leader];
-    const double leeway_usd = TIED_PRICE_FRAC * fmod(first->price, HA_UNKNOWN_USD);
+    const double leeway_usd = HA_TIED_PRICE_FRAC * fmod(first->price, HA_UNKNOWN_USD);
 
     return c->offer[i].is_good && !needs_licence(first, &c->offer[i]) &&
            c->offer[i].price < first->price + leeway_usd + HA_LEAST_USD &&

@@ -15,6 +15,9 @@
  * price. */
 #define HA_UNKNOWN_USD 1e9
 
+/* Two designs can tie only if their prices differ by less than this share. */
+#define HA_TIED_PRICE_FRAC 0.1
+
 /* Says how large a migration a running system needs to reach a design. */
 enum ha_upheaval {
     HA_NO_MIGRATION,

@@ -406,7 +406,7 @@ static bool has_worse_setting(const struct ha_contender *o,
 }
 
 /* Returns a design of another price that other random numbers could have made the
- * choice: the gain of the dearer one is within its noise of 5%. Else NULL. */
+ * choice: the gain of the dearer one is within its noise of 5%, and it does not win a tie anyway. Else NULL. */
 static const char *find_tied(const struct ha_estimates *e, struct ha_contest *c,
                              uint32_t chosen)
 {
@@ -417,8 +417,12 @@ static const char *find_tied(const struct ha_estimates *e, struct ha_contest *c,
         const uint32_t dear = more_usd > 0 ? i : chosen;
         const uint32_t cheap = more_usd > 0 ? chosen : i;
         const double lead_s = offer[cheap].downtime_s - offer[dear].downtime_s;
+        const bool loses_tie =
+            i == cheap &&
+            (offer[i].is_outdone || (offer[i].tolerance < offer[chosen].tolerance &&
+                                     -more_usd < HA_TIED_PRICE_FRAC * offer[i].price));
 
-        if (!offer[i].is_out && e->design[i].migration == NULL &&
+        if (!offer[i].is_out && !loses_tie && e->design[i].migration == NULL &&
             offer[i].n_members == offer[chosen].n_members && !offer[i].adds_site &&
             !has_worse_setting(&offer[i], &offer[chosen]) &&
             fabs(more_usd) >= HA_LEAST_USD &&

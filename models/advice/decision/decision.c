@@ -7,6 +7,7 @@
 #include "models/advice/estimates/estimates_internal.h"
 #include "models/advice/patches/advice_patch.h"
 #include "models/drills/outcomes/failover_phases.h"
+#include "models/readers/host_notes.h"
 
 #define ROUNDING 1e-9 /* of a downtime: what a subtraction leaves of nothing */
 
@@ -167,6 +168,29 @@ static void choose_digits(struct ha_advice_row *row, uint32_t n)
     }
 }
 
+/* If the input has no size, the first one is not the user's design. The answer then
+ * explains the recommended design, or the compared one that a proposal extends. */
+static void ask_about_choice(struct ha_decision *d)
+{
+    const struct ha_advice_row *chosen = &d->row[d->chosen];
+
+    if (d->patch.lint == NULL || !ha_host_lacks_size(d->patch.lint->design)) {
+        return;
+    }
+    for (uint32_t i = 0; i < d->n; i++) {
+        const struct ha_advice_row *row = &d->row[i];
+        const bool is_base =
+            chosen->is_proposed &&
+            ha_design_varied(&row->finding.target->design)->replicas ==
+                ha_design_varied(&chosen->finding.target->design)->replicas;
+
+        if ((row == chosen || is_base) && row->written == i && !row->is_aside &&
+            !row->is_proposed) {
+            d->asked = i;
+        }
+    }
+}
+
 int ha_decide(struct ha_decision *d, const struct ha_estimates *e,
               struct ha_choice choice, struct sim_err *err)
 {
@@ -184,6 +208,7 @@ int ha_decide(struct ha_decision *d, const struct ha_estimates *e,
     compare_rows(d, row);
     ha_advice_make_patch(d);
     d->keeps &= !e->lacks_current;
+    ask_about_choice(d);
     ha_list_untried(d);
     ha_find_aside(d);
 

@@ -11,13 +11,10 @@
  * No drill is played twice. The choice may have found that the design stays up, and
  * the charts may have played the whole drill already.
  */
-#include <math.h>
-
 #include "models/advice/decision/decision_internal.h"
 #include "sim/check.h"
 
 #define FEW_PLACEMENTS 3
-#define ALIKE_FRAC     0.1 /* the medians of two drills differ by about this much */
 
 bool ha_risk_is_none(const struct ha_risk *risk)
 {
@@ -36,7 +33,7 @@ bool ha_risks_differ(const struct ha_risk *a, const struct ha_risk *b)
     const struct sim_estimate more =
         ha_estimate_less(ha_risk_share(a), ha_risk_share(b));
 
-    return more.is_known && (more.low > 0 || more.high < 0);
+    return more.is_known && !ha_reads_alike(HA_PRINTED_FREQUENCY, more);
 }
 
 static struct ha_risk risk_of(const struct ha_decision *d, struct ha_stops stops)
@@ -140,7 +137,9 @@ static void drop_noise(const struct ha_decision *d, struct ha_risk *own,
         ha_risk_is_partial(own) != ha_risk_is_partial(earlier)) {
         return;
     }
-    if (!(fabs(stops.long_s - before.long_s) < ALIKE_FRAC * before.long_s)) {
+    stops.is_mixed = before.is_mixed;
+    if (!ha_reads_alike(HA_PRINTED_LENGTH,
+                        sim_estimate_exact(stops.long_s / before.long_s - 1))) {
         stops.down_s = before.down_s;
         stops.long_s = before.long_s;
     }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Finds the rows that differ from another one only by noise.
+ * Decides which printed figures differ only by noise, and finds such rows.
  *
  * A reader takes "49, 50 and 48 min" for a ranking. So the text and the slides print
  * one figure for such rows, while the JSON keeps each row's own. They also get one
@@ -18,6 +18,22 @@
 
 /* A difference with a wider margin, as a share of the downtime, may well be real. */
 #define VAGUE_FRAC 0.1
+
+/* A difference that the simulation shows is hidden only below `shown_frac`,
+ * and any other below `noise_frac`. The median of a drill has no interval, but those of
+ * two equal drills differ by about a tenth. */
+bool ha_reads_alike(enum ha_printed kind, struct sim_estimate more)
+{
+    static const struct {
+        double shown_frac, noise_frac;
+    } most[] = {[HA_PRINTED_DOWNTIME] = {HA_SMALL_FRAC, HA_WORTH_FRAC},
+                [HA_PRINTED_FREQUENCY] = {0, INFINITY},
+                [HA_PRINTED_LENGTH] = {0.1, 0.1}};
+    const bool is_shown = more.low > 0 || more.high < 0;
+    const double most_frac = is_shown ? most[kind].shown_frac : most[kind].noise_frac;
+
+    return more.is_known && fabs(more.value) < most_frac;
+}
 
 /* The exit code rests on the designs as they are written, so those keep the verdict of
  * their own study. */
@@ -38,10 +54,8 @@ static bool is_like(const struct ha_advice_row *row, const struct ha_advice_row 
 {
     const struct sim_estimate gain =
         ha_scaled(ha_row_gain(other, row), 1 / other->downtime_s.value);
-    const double most_frac =
-        ha_verdict_of(gain) == SIM_VERDICT_NONE_SHOWN ? HA_WORTH_FRAC : HA_SMALL_FRAC;
 
-    return gain.is_known && fabs(gain.value) < most_frac &&
+    return ha_reads_alike(HA_PRINTED_DOWNTIME, gain) &&
            (!has_slo || may_share_verdict(row, other, ha_half_width(gain)));
 }
 

@@ -26,8 +26,7 @@
 
 #define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
 
-/* What a fix is good for, if neither the downtime nor a drill shows it. Each
- * clause follows "so that". */
+/* What a fix is good for, if no drill shows it. Each clause follows "so that". */
 static const char *const purpose_of[HA_N_LINT_RULES] = {
     [HA_LINT_low_memory_limit] = "OOM kills are avoided",
     [HA_LINT_shared_zone] = "a zone outage stops fewer pods",
@@ -235,7 +234,14 @@ static struct ha_hinted gain_words(const struct ha_decision *d,
         return (struct ha_hinted){"", ha_switch_words(d, s)};
     }
     if (c->step != NULL) {
-        return ha_step_effect(d->arena, d, c->step, c->before);
+        const char *aim = c->finding != NULL && c->n_joined == 0
+                              ? purpose_of[c->finding->rule - ha_lint_rules]
+                              : NULL;
+
+        if (aim == NULL && c->step->saved_s.low > 0) {
+            aim = "outages are rarer or shorter";
+        }
+        return ha_step_effect(d, c->step, c->before, aim);
     }
     if (c->finding == NULL) {
         return ha_unhinted("");

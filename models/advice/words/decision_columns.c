@@ -18,6 +18,7 @@
 #include "models/advice/words/decision_words.h"
 #include "models/advice/words/quorum_words.h"
 #include "models/design/reading_words.h"
+#include "models/design/service_needs.h"
 #include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
@@ -91,6 +92,23 @@ static struct ha_table_cell risk_cell(const struct ha_decision *d,
     return toned(risk->text, ha_risk_is_none(risk) ? HA_TONE_FINE : HA_TONE_FAULT);
 }
 
+/* For a row that tolerates no node failure. If a needed program can spare no pod, the
+ * outage is certain, wherever the pods are placed. */
+static const char *node_risk_words(const struct ha_table_row *r)
+{
+    const struct ha_design *design = &r->row->finding.target->design;
+
+    for (uint32_t i = 0; i < design->n_programs && !r->is_by_hand; i++) {
+        const struct ha_workload *w = design->program[i].workload;
+
+        if (w->replicas <= ha_program_needs(&design->program[i]) && !w->has_peers &&
+            ha_service_needs(design, r->row->finding.focus, w)) {
+            return "goes down";
+        }
+    }
+    return "at risk";
+}
+
 bool ha_all_need_licence(const struct ha_summary *s)
 {
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
@@ -129,7 +147,7 @@ static void fill_row(const struct ha_decision *d, const struct ha_summary *s,
     cell[HA_COLUMN_NODE] = toned("stays up", HA_TONE_FINE);
     if (row->tolerates == HA_SURVIVES_NONE) {
         cell[HA_COLUMN_NODE] =
-            toned(row->is_lucky ? "not assured" : "at risk", HA_TONE_FAULT);
+            toned(row->is_lucky ? "not assured" : node_risk_words(r), HA_TONE_FAULT);
     }
     cell[HA_COLUMN_ZONE] = risk_cell(d, &row->zone);
     cell[HA_COLUMN_QUORUM] = plain(TEXT("%s", ha_quorum_cell(r).s));

@@ -218,15 +218,24 @@ static void add_warnings(struct list *f, const struct ha_decision *d)
 {
     const struct ha_summary *s = d->summary;
     const char *failed = ha_failed_requests_words(f->arena, s->recommended->row);
+    const char *only_copy = ha_only_copy_words(f->arena, s->recommended);
 
+    for (uint32_t i = 0; i < s->n && only_copy == NULL; i++) {
+        only_copy = ha_only_copy_words(f->arena, &s->row[i]);
+    }
+    add(f, HA_LABEL_WARNING, ha_unhinted(only_copy));
     add(f, HA_LABEL_WARNING, ha_unhinted(d->premises.left_out));
     add(f, HA_LABEL_WARNING, ha_unhinted(s->asked->row->judgement.warning));
     add(f, HA_LABEL_WARNING, ha_unhinted(s->recommended->row->judgement.warning));
     if (f->wishes.occasion != HA_FOR_GATE && d->recommends) {
         add_risks(f, d);
-        if (d->patch.trade != NULL) {
+        if (d->patch.trade != NULL && !s->is_new &&
+            strcmp(s->recommended->downtime, s->current->downtime) != 0) {
             add(f, HA_LABEL_WARNING,
-                ha_unhinted(TEXT("The recommended design %s.", d->patch.trade)));
+                ha_unhinted(
+                    TEXT("The recommended design %s the downtime from %s to %s a year.",
+                         s->recommended->saved_s.high < 0 ? "raises" : "may raise",
+                         s->current->downtime, s->recommended->downtime)));
         }
         add(f, HA_LABEL_WARNING, s->caveat);
         add(f, HA_LABEL_WARNING, ha_unhinted(s->drawback));
@@ -291,7 +300,8 @@ static void add_assumptions(struct list *f, const struct ha_decision *d)
     const char *rest = ha_join(f->arena, range, s->cost_basis);
     const char *brief = ha_notes_brief(f->arena, notes);
     const char *text = ha_join(f->arena, brief, may_mislead ? rest : range);
-    const struct ha_store *store = s->row->row->finding.target->design.vcluster.store;
+    const struct ha_store *store =
+        s->current->row->finding.target->design.vcluster.store;
 
     if (ha_licence_words(d) != NULL &&
         !ha_words_have(f->said, ha_store_licence(store))) {

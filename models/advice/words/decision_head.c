@@ -349,6 +349,5 @@ struct ha_head ha_head_of(struct sim_arena *arena, const struct ha_decision *d,
         add_design(&head, arena, d);
     }
     add_doubt(&head, s->sensitivity);
-    add_doubt(&head, ha_unhinted(s->tie));
     return head;
 }

@@ -381,6 +381,14 @@ static const char *with_design(const struct ha_decision *d,
     return words;
 }
 
+/* Would the cause only repeat the name of a row such as "1 node"? */
+static bool is_its_size(const struct ha_lint_finding *f,
+                        const struct ha_advice_row *row)
+{
+    return f != NULL && f->rule == &ha_lint_rules[HA_LINT_single_replica] &&
+           row->finding.target->request.replicas == 1;
+}
+
 /* Names the least failure that takes the asked design down, with its cause. If there is
  * none up to a zone outage, it says what has decided a tie, or what the design
  * tolerates. */
@@ -415,12 +423,20 @@ static struct ha_hinted reason_words(const struct ha_decision *d,
             TEXT("%s, %s can stop syncing, because the host cluster's API fails.", when,
                  ha_failure_words(r->row->tolerates + 1)));
     }
+    if (s->is_new && r == s->recommended && r->row->tolerates == HA_SURVIVES_NODE) {
+        return with_cause(d,
+                          TEXT("%s, %s tolerates a node failure, but not a zone outage",
+                               when, s->subject));
+    }
     if (r->row->tolerates < HA_SURVIVES_ZONE) {
         const char *text =
             TEXT("%s %s take %s down", ha_failure_words(r->row->tolerates + 1),
                  r->row->is_lucky ? "may" : "can", s->subject);
         const struct ha_hinted whole = with_cause(d, TEXT("%s, %s", when, text));
 
+        if (!r->is_current && is_its_size(w->finding, r->row)) {
+            return ha_unhinted(TEXT("%s, %s.", when, text));
+        }
         if (r->is_current && strlen(whole.text) > LINE_COLUMNS) {
             return with_cause(d, ha_capital(d->arena, text));
         }

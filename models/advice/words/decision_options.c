@@ -3,10 +3,13 @@
  * What the user could do instead of the recommendation, and what that would cost.
  *
  * One alternative is named: a design or a step that would meet a requirement, or
- * tolerate a further failure. A row that is only cheaper, or has a little less
- * downtime, needs no sentence, since the table shows both.
+ * tolerate a further failure. A row needs no sentence for what the table shows of it.
+ *
+ * A recommended step is given its purpose, and no gain. The rows show what all steps
+ * gain together, and rounded parts would not add up to that. -v lists the parts.
  */
 #include <math.h>
+#include <string.h>
 
 #include "models/advice/words/decision_words.h"
 #include "models/advice/steps/step_migration.h"
@@ -17,32 +20,25 @@
 
 /* ---- steps ---- */
 
-/* A gain whose interval includes 0 is given only as an upper bound. */
-static const char *step_gain_words(struct sim_arena *arena, const struct ha_step *step)
+/* Returns NULL if a row includes the step, or if its gain is small or may be noise. */
+static const char *step_gain_words(const struct ha_decision *d,
+                                   const struct ha_step *step)
 {
-    const struct sim_estimate e = step->saved_s;
-    const double most_s = fmax(e.high, HA_SMALL_FRAC * step->level_s);
-
-    if (e.low > 0 && e.value >= HA_SMALL_FRAC * step->level_s) {
-        return sim_arena_printf(arena, "saves %s%s/yr",
-                                step->way != NULL ? "up to " : "",
-                                ha_change_time(e.value, step->level_s).s);
+    if (ha_step_is_advised(step) || (step == d->by_hand && d->best_case != NULL) ||
+        !(step->saved_s.low > 0) ||
+        step->saved_s.value < HA_SMALL_FRAC * step->level_s) {
+        return NULL;
     }
-    if (most_s > HA_WORTH_FRAC * step->level_s) {
-        return "gain too small to measure";
-    }
-    if (most_s <= 60 && step->level_s >= 600) {
-        return "saves under 1 min/yr";
-    }
-    return sim_arena_printf(arena, "saves under %s/yr",
-                            ha_change_time(most_s, step->level_s).s);
+    return TEXT("saves %s%s/yr", step->way != NULL ? "up to " : "",
+                ha_change_time(step->saved_s.value, step->level_s).s);
 }
 
 /* A failover that the user must set up has no price, but a way to get it. */
-static const char *step_price_words(struct sim_arena *arena, const struct ha_step *step)
+static const char *step_price_words(const struct ha_decision *d,
+                                    const struct ha_step *step)
 {
     if (step->way != NULL) {
-        return sim_arena_printf(arena, ", with %s", step->way);
+        return TEXT(", with %s", step->way);
     }
     if (step->needs != NULL || (!step->has_price && !step->is_setting)) {
         return ", cost unknown";
@@ -50,7 +46,7 @@ static const char *step_price_words(struct sim_arena *arena, const struct ha_ste
     if (step->usd_month < HA_LEAST_USD) {
         return "";
     }
-    return sim_arena_printf(arena, ", +%s/mo", ha_money(step->usd_month).s);
+    return TEXT(", +%s/mo", ha_money(step->usd_month).s);
 }
 
 /* A size that the user has not compared may meet what the compared ones miss. */
@@ -109,8 +105,8 @@ const struct ha_step *ha_first_option(const struct ha_decision *d)
 
 /* A step that meets --survive is taken for that, whatever else it tolerates. A free fix
  * that tolerates a further failure needs no other reason. */
-struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
-                                const struct ha_step *step, enum ha_survives before)
+struct ha_hinted ha_step_effect(const struct ha_decision *d, const struct ha_step *step,
+                                enum ha_survives before, const char *purpose)
 {
     const struct ha_tolerance needed = d->wishes.path.survive;
     const char *failure = step->is_key ? "more failures" : NULL;
@@ -123,23 +119,28 @@ struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decisio
         failure = ha_failure_words(HA_SURVIVES_ZONE); /* The design does the rest. */
     } else if (meets_requirement(d, step)) {
         failure = ha_tolerance_words(needed);
+    } else if (step->survives_drain && before >= needed.loss && step->from != NULL &&
+               step->from->twin->drilled.knows_drain &&
+               !step->from->twin->drilled.survives_drain) {
+        failure = HA_DRAIN_WORDS;
     } else if (step->survives > before) {
         const bool reaches = before < needed.loss && needed.loss < step->survives;
 
         failure = ha_failure_words(reaches ? needed.loss : step->survives);
     }
-    const char *gain = sim_arena_printf(arena, "%s%s", step_gain_words(arena, step),
-                                        step_price_words(arena, step));
+    const char *gain = step_gain_words(d, step);
+    const char *end = TEXT("%s%s%s", gain != NULL ? ": " : "", gain != NULL ? gain : "",
+                           step_price_words(d, step));
 
-    if (failure == NULL) {
-        return (struct ha_hinted){sim_arena_printf(arena, ": %s", gain),
-                                  ha_capital(arena, gain)};
+    if (failure != NULL) {
+        return (struct ha_hinted){TEXT(", to tolerate %s%s", failure, end),
+                                  TEXT("Tolerates %s%s", failure, end)};
     }
-    gain = step->is_key ? step_price_words(arena, step)
-                        : sim_arena_printf(arena, ": %s", gain);
-    return (struct ha_hinted){
-        sim_arena_printf(arena, ", to tolerate %s%s", failure, gain),
-        sim_arena_printf(arena, "Tolerates %s%s", failure, gain)};
+    if (gain != NULL || purpose == NULL) {
+        return (struct ha_hinted){end, ha_capital(d->arena, end + strspn(end, ":, "))};
+    }
+    return (struct ha_hinted){TEXT(", so that %s%s", purpose, end),
+                              TEXT("%s%s", ha_capital(d->arena, purpose), end)};
 }
 
 /* ---- designs ---- */
@@ -194,25 +195,24 @@ static bool is_other(const struct ha_decision *d, const struct ha_summary *s,
            (!r->row->is_only_spot || s->recommended->row->is_only_spot);
 }
 
-enum failure { NODE, ZONE, DRAIN };
-
 static const struct {
     const char *flag, *words;
-} failures[] = {[NODE] = {"node", "a node fails"},
-                [ZONE] = {"zone", "a zone fails"},
-                [DRAIN] = {"drain", "a node fails in a drain"}};
+} failures[] = {[HA_COLUMN_NODE] = {"node", "a node fails"},
+                [HA_COLUMN_ZONE] = {"zone", "a zone fails"},
+                [HA_COLUMN_DRAIN] = {"drain", "a node fails in a drain"}};
 
-static bool stays_up(const struct ha_advice_row *row, enum failure failure)
+static bool stays_up(const struct ha_advice_row *row, enum ha_column_kind failure)
 {
-    if (failure == NODE) {
+    if (failure == HA_COLUMN_NODE) {
         return row->tolerates != HA_SURVIVES_NONE;
     }
-    return ha_risk_is_none(failure == ZONE ? &row->zone : &row->drain);
+    return ha_risk_is_none(failure == HA_COLUMN_ZONE ? &row->zone : &row->drain);
 }
 
 /* The cheapest design that also tolerates the failure, and gives up no other one. */
 static struct ha_hinted sturdier_words(const struct ha_decision *d,
-                                       const struct ha_summary *s, enum failure failure)
+                                       const struct ha_summary *s,
+                                       enum ha_column_kind failure)
 {
     const struct ha_table_row *own = s->recommended;
     const struct ha_table_row *best = NULL;
@@ -225,7 +225,8 @@ static struct ha_hinted sturdier_words(const struct ha_decision *d,
         }
     }
     if (best == NULL ||
-        (failure == ZONE ? own->row->zone : own->row->drain).stops.n_down == 0) {
+        (failure == HA_COLUMN_ZONE ? own->row->zone : own->row->drain).stops.n_down ==
+            0) {
         return ha_unhinted(NULL);
     }
     return ha_with_hint(d->arena,
@@ -267,14 +268,10 @@ static const char *saving_words(const struct ha_decision *d, const struct ha_sum
                 ha_change_time(level_s - other->downtime_s.value, level_s).s);
 }
 
-/* The step that is left to the user; NULL if none matters. */
+/* Words the step that is left to the user. There must be one. */
 static const char *step_words(const struct ha_decision *d, const struct ha_summary *s)
 {
     const struct ha_step *step = ha_first_option(d);
-
-    if (step == NULL) {
-        return NULL;
-    }
     const bool migrates =
         d->is_search && ha_step_migration(d->arena, &d->path, step) != NULL;
 
@@ -285,14 +282,14 @@ static const char *step_words(const struct ha_decision *d, const struct ha_summa
 
     return TEXT("%s%s.%s%s",
                 ha_capital(d->arena, ha_step_and_fix(d->arena, step, step->name)),
-                ha_step_effect(d->arena, d, step, s->recommended->row->tolerates).text,
+                ha_step_effect(d, step, s->recommended->row->tolerates, NULL).text,
                 migrates ? " It needs a migration." : "",
                 adds_licence ? " It needs a licence." : "");
 }
 
 /* Each of these would meet a requirement or tolerate more, except for the saving of a
- * plan. A node failure in a drain is two failures at once, so it is left to the table
- * if that has its column, and no requirement is missed. */
+ * plan. A sturdier row is left to the table if that has the failure's column, and no
+ * requirement is missed. */
 struct ha_hinted ha_option_words(const struct ha_decision *d,
                                  const struct ha_table_layout *layout)
 {
@@ -317,18 +314,17 @@ struct ha_hinted ha_option_words(const struct ha_decision *d,
     if (d->aside.saving != NULL) {
         return ha_unhinted(saving_words(d, s));
     }
-    struct ha_hinted option = sturdier_words(d, s, ZONE);
+    enum ha_column_kind failure = HA_COLUMN_ZONE;
 
-    if (option.text == NULL) {
-        option = ha_unhinted(step_words(d, s));
+    if (sturdier_words(d, s, failure).text == NULL) {
+        if (ha_first_option(d) != NULL) {
+            return ha_unhinted(step_words(d, s));
+        }
+        failure = stays_up(own, HA_COLUMN_NODE) ? HA_COLUMN_DRAIN : HA_COLUMN_NODE;
     }
-    if (option.text == NULL && !stays_up(own, NODE)) {
-        option = sturdier_words(d, s, NODE);
-    } else if (option.text == NULL &&
-               (own->lacks_loss || layout->form[HA_COLUMN_DRAIN] == HA_FORM_NONE)) {
-        option = sturdier_words(d, s, DRAIN);
-    }
-    return option;
+    return own->lacks_loss || layout->form[failure] == HA_FORM_NONE
+               ? sturdier_words(d, s, failure)
+               : ha_unhinted(NULL);
 }
 
 void ha_summary_add_drawbacks(const struct ha_decision *d, struct ha_summary *s)
@@ -338,12 +334,6 @@ void ha_summary_add_drawbacks(const struct ha_decision *d, struct ha_summary *s)
 
     if (!d->recommends) {
         return;
-    }
-    if (d->choice.tied != NULL) {
-        s->tie = TEXT("The choice between this design and %s is undecided: this run is "
-                      "too short to show whether the higher cost saves %.0f%% of the "
-                      "downtime.",
-                      ha_quoted_design(d, d->choice.tied), 100 * HA_WORTH_FRAC);
     }
     s->drawback =
         ha_join(d->arena, rise_words(d, "for a zone failure", &now->zone, &then->zone),

@@ -408,6 +408,42 @@ static void drop_unasked(const struct ha_decision *d, struct ha_summary *s)
     }
 }
 
+/* Orders designs by their replicas, and then by their members. A row with fixes stays
+ * beside the row without them, and a best case stays last. */
+static uint64_t size_rank(const struct ha_decision *d, const struct ha_table_row *r)
+{
+    const struct ha_target *target = d->row[r->row->written].finding.target;
+
+    if (r->is_by_hand || !target->has_design || d->is_search ||
+        d->wishes.judges_change) {
+        return UINT64_MAX;
+    }
+    return (uint64_t)ha_design_varied(&target->design)->replicas << 32 |
+           ha_etcd_members(&target->design);
+}
+
+/* Rows of one size keep their order. Until here, the first row is the current one. */
+static void sort_by_size(const struct ha_decision *d, struct ha_summary *s)
+{
+    struct ha_table_row *sorted = sim_arena_calloc(d->arena, s->n, sizeof(*sorted));
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        struct ha_table_row *to = sorted;
+
+        for (const struct ha_table_row *k = s->row; k < s->row + s->n; k++) {
+            to += size_rank(d, k) == size_rank(d, r)
+                      ? k < r
+                      : size_rank(d, k) < size_rank(d, r);
+        }
+        *to = *r;
+        s->current = s->current == r ? to : s->current;
+        s->asked = s->asked == r ? to : s->asked;
+        s->recommended = s->recommended == r ? to : s->recommended;
+        s->marked = r->is_recommended ? to : s->marked;
+    }
+    s->row = sorted;
+}
+
 const struct ha_summary *ha_summarize(const struct ha_decision *d)
 {
     struct ha_summary *s = sim_arena_calloc(d->arena, 1, sizeof(*s));
@@ -428,8 +464,6 @@ const struct ha_summary *ha_summarize(const struct ha_decision *d)
     s->why = ha_why_words(d, s);
     ha_summary_add_timeout_price(d, s);
     ha_summary_add_columns(d, s);
-    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        s->marked = r->is_recommended ? r : s->marked;
-    }
+    sort_by_size(d, s);
     return s;
 }

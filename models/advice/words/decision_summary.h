@@ -84,7 +84,6 @@ struct ha_summary {
     struct ha_hinted reason;
     /* Says what to run until the cluster has changed. */
     const char *until_then;
-    const char *tie; /* Says that the run is too short to choose between two designs. */
     const char *drawback; /* Names a risk that the recommendation increases. */
     /* If the recommendation shortens a lease or a timeout, this names the drawback. */
     const char *timeout_price;
@@ -122,8 +121,8 @@ struct ha_summary {
     uint32_t n_changes;
     struct ha_change_words *change;
 
-    /* The table lists the current design, and then every design with its fixes. The
-     * current design's fixes get no row if they would change no column. */
+    /* The table lists the current design, and every design with its fixes, by rising
+     * size. The current design's fixes get no row if they would change no column. */
     uint32_t n;
     struct ha_table_row *row;
     struct ha_table_column column[HA_N_COLUMNS];
@@ -135,8 +134,7 @@ struct ha_summary {
     /* The row that the table marks as recommended. It is the row with `is_by_hand` if
      * there is one, or else `recommended`. It is NULL if nothing is recommended. */
     const struct ha_table_row *marked;
-    /* The row that the user asks about. It is `current`, unless `run --replicas` names
-     * another size. */
+    /* The row that the user asks about. It is usually `current`; see decision->asked. */
     const struct ha_table_row *asked;
 };
 

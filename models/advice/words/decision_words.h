@@ -66,9 +66,9 @@ const struct ha_step *ha_first_option(const struct ha_decision *d);
 
 /* Returns the words that follow a step's name: its purpose, its gain and its price. The
  * plain form stands alone. `before` is the largest failure that is tolerated without
- * the step. */
-struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
-                                const struct ha_step *step, enum ha_survives before);
+ * the step. `purpose` is a clause for a step that has nothing else to show, or NULL. */
+struct ha_hinted ha_step_effect(const struct ha_decision *d, const struct ha_step *step,
+                                enum ha_survives before, const char *purpose);
 
 /* Returns true if the row's design has a warning with this brief form. */
 bool ha_has_warning(const struct ha_table_row *r, const char *warning);
@@ -184,7 +184,7 @@ const char *ha_tie_words(const struct ha_decision *d);
 /* Fills the summary's headline in all its forms, and its `reason`. */
 void ha_summary_add_headline(const struct ha_decision *d, struct ha_summary *s);
 
-/* Fills the summary's `drawback` and `tie`. */
+/* Fills the summary's `drawback`. */
 void ha_summary_add_drawbacks(const struct ha_decision *d, struct ha_summary *s);
 
 /* Returns a sentence that says why a row with figures as good was passed over, or

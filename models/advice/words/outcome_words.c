@@ -43,12 +43,12 @@ static const char *condition_words(const struct ha_advice_row *row,
     const struct ha_figure *theirs = &other->outcomes.of[kind];
     const bool is_database = ha_is_database_failover(row, kind);
 
-    if (is_database != ha_is_database_failover(other, kind)) {
-        return WORST_NODE_FAILS;
+    if (is_database != ha_is_database_failover(other, kind) ||
+        (is_database && ha_has_partial_failure(own))) {
+        return "If a node or the database fails";
     }
     if (is_database) {
-        return ha_has_partial_failure(own) ? WORST_NODE_FAILS
-                                           : "If the database fails over";
+        return "If the database fails over";
     }
     return own->is_failover && own->is_leader && theirs->is_failover &&
                    theirs->is_leader
@@ -131,6 +131,9 @@ const char *ha_pause_sentence(const struct ha_decision *d, enum ha_outcome_kind 
             ? TEXT("%s %s", name.clause.s, ha_outcome_text(&row->outcomes, kind).s)
             : TEXT("%s does not pause", name.subject.s);
 
+    if (ha_is_database_failover(before, kind) != ha_is_database_failover(row, kind)) {
+        before = row; /* The two pauses follow different failures. */
+    }
     if (before != row) {
         pause = TEXT("%s (now %s)", pause, ha_outcome_text(&before->outcomes, kind).s);
     }

@@ -8,6 +8,9 @@
  * lose more members, in as many zones: four members do lose their quorum more often
  * than three, and so do five in one zone. No cell claims more than its own interval
  * allows. If that of five would, seven show their lower end, which claims no rank.
+ *
+ * Two rows of one size, such as a design with and without its fixes, have no order that
+ * is known in advance. If they differ only by noise, they get one cell.
  */
 #include "models/advice/words/quorum_words.h"
 
@@ -16,6 +19,8 @@
 #include <string.h>
 
 #include "models/analysis/quorum_losses.h"
+#include "models/design/host.h"
+#include "models/design/workload_pods.h"
 #include "models/infra/cause_words.h"
 #include "models/advice/words/decision_words.h"
 
@@ -54,8 +59,11 @@ bool ha_quorum_losses_differ(const struct ha_advice_row *a,
 {
     const struct sim_estimate x = a->losses.per_year;
     const struct sim_estimate y = b->losses.per_year;
+    /* These intervals are too skewed for their errors to be added in squares. */
+    const struct sim_estimate more = {x.value - y.value, x.low - y.high, x.high - y.low,
+                                      x.is_known && y.is_known};
 
-    return x.is_known && y.is_known && (x.high < y.low || y.high < x.low);
+    return more.is_known && !ha_reads_alike(HA_PRINTED_FREQUENCY, more);
 }
 
 /* An estimate is rounded to the nearest figure, and a bound so that it stays true. A
@@ -79,6 +87,36 @@ static uint32_t zones_of(const struct ha_table_row *r)
     return r->row->finding.target->design.host.n_zones;
 }
 
+static uint32_t size_of(const struct ha_table_row *r)
+{
+    return ha_quorum_of(&r->row->finding).n_members;
+}
+
+static bool are_alike(const struct ha_table_row *a, const struct ha_table_row *b)
+{
+    return a->quorum_years > 0 && b->quorum_years > 0 && zones_of(a) == zones_of(b) &&
+           !ha_quorum_losses_differ(a->row, b->row);
+}
+
+/* Two rows of one size get the cell of the more precise one, moved into the interval of
+ * the other. This does nothing unless `sharp` is that row. */
+static void share_cell(struct ha_table_row *sharp, struct ha_table_row *vague)
+{
+    const struct sim_estimate x = sharp->row->losses.per_year;
+    const struct sim_estimate y = vague->row->losses.per_year;
+
+    if (are_alike(sharp, vague) && size_of(sharp) == size_of(vague) &&
+        x.high * y.low <= y.high * x.low) {
+        const double years =
+            fmin(fmax(sharp->quorum_years, one_digit(1 / y.high, floor)),
+                 one_digit(1 / y.low, ceil));
+
+        sharp->has_quorum_bound &= years >= sharp->quorum_years;
+        vague->has_quorum_bound = sharp->has_quorum_bound;
+        vague->quorum_years = sharp->quorum_years = years;
+    }
+}
+
 /* Does only noise make a row read worse than one that may lose fewer members? */
 static bool reads_worse(const struct ha_table_row *r, const struct ha_table_row *than)
 {
@@ -86,8 +124,7 @@ static bool reads_worse(const struct ha_table_row *r, const struct ha_table_row 
                              ? than->has_quorum_bound && !r->has_quorum_bound
                              : r->quorum_years < than->quorum_years;
 
-    return is_less && r->quorum_years > 0 && zones_of(r) == zones_of(than) &&
-           !ha_quorum_losses_differ(r->row, than->row) &&
+    return is_less && are_alike(r, than) &&
            ha_quorum_of(&r->row->finding).n_may_lose >
                ha_quorum_of(&than->row->finding).n_may_lose;
 }
@@ -96,6 +133,9 @@ void ha_summary_add_quorum_figures(struct ha_summary *s)
 {
     for (struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         choose_figure(r);
+    }
+    for (uint32_t pair = 0; pair < s->n * s->n; pair++) {
+        share_cell(&s->row[pair / s->n], &s->row[pair % s->n]);
     }
     /* A cell may pass along a chain of sizes, so all pairs are visited n times. */
     for (uint32_t turn = 0; turn < s->n * s->n * s->n; turn++) {
@@ -186,12 +226,53 @@ const char *ha_left_out_words(struct sim_arena *arena, const struct ha_summary *
                          : TEXT(" (%s)", once_words(arena, 1 / left.per_year, false)));
 }
 
-/* ---- the slide ---- */
+/* ---- the only copy ---- */
 
-static uint32_t size_of(const struct ha_table_row *r)
+/* A store here is a quorum, or a file such as SQLite. */
+static bool has_only_copy(const struct ha_finding *f)
 {
-    return ha_quorum_of(&r->row->finding).n_members;
+    const struct ha_design *design = &f->target->design;
+
+    for (uint32_t i = 0; i < design->n_programs && f->target->regions == NULL; i++) {
+        const struct ha_program *p = &design->program[i];
+
+        if ((p->is_file || p == ha_quorum_of(f).program) &&
+            (p->workload->replicas == 1 || ha_host_has_one_node(&design->host))) {
+            return ha_has_local_volume(&design->host, p->workload);
+        }
+    }
+    return false;
 }
+
+/* Only a control plane counts its losses of data, and a short run meets too few. The
+ * catalogue's rates for the machine and its disk then stand in. */
+const char *ha_only_copy_words(struct sim_arena *arena, const struct ha_table_row *r)
+{
+    const struct ha_finding *f = &r->row->finding;
+    const struct ha_catalog *c = &f->target->design.catalog;
+
+    if (r->is_by_hand || !has_only_copy(f)) {
+        return NULL;
+    }
+    const struct sim_estimate e =
+        f->target->design.has_control_plane
+            ? f->result->service[HA_SERVICE_DATA].outages_per_year
+            : sim_estimate_unknown();
+    const bool is_counted = e.is_known && e.high < MOST_SPAN * e.low;
+    const double per_year =
+        is_counted ? e.value
+                   : ha_catalog_rate_per_year(c, HA_PARAM_NODE_HW_PERM_RATE) +
+                         ha_catalog_rate_per_year(c, HA_PARAM_VOLUME_LOSS_AFR);
+    const char *design = r->is_current ? "the current design" : "the fixes";
+
+    return TEXT("With %s, the only copy of the data is on one machine. %s %s.",
+                r->row->is_sole ? design : r->name,
+                is_counted ? "The data are lost"
+                           : "Broken hardware alone loses the data",
+                once_words(arena, 1 / per_year, per_year * HA_MOST_QUORUM_YEARS < 1));
+}
+
+/* ---- the slide ---- */
 
 /* The zones are named if some row has another number of them. */
 static const char *zone_words(struct sim_arena *arena, const struct ha_summary *s,

@@ -121,7 +121,7 @@ setup() {
     file plane.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, catalog: on-prem, etcd: {placement: external}}'
     nines run "$BATS_TEST_TMPDIR/plane.yaml" --precision 20% -j 1
     out_has "Recommendation: keep the design"
-    grep -E '^Option +3 nodes and etcd in 3 zones' <<<"$out"
+    grep -E '^  3 nodes and etcd in 3.* stays up' <<<"$out"
     nines compare "$BATS_TEST_TMPDIR/plane.yaml" --replicas 3,5 --slo 99.99 --precision 20% -j 1
     grep -E '^> 3 nodes, .*  not met ' <<<"$out"
 }

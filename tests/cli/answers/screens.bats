@@ -80,7 +80,7 @@ is_explained() {
     line 3 '^Single point of failure: db has one replica.* \(app.yaml:[0-9]+\)'
     grep -E '^> give db a failover' <<<"$out"
     [ "$(grep -c '^>' <<<"$out")" = 1 ]
-    note Steps | grep -E '1\. Give db a failover \(app.yaml:[0-9]+\).*: saves up to .*, with Redis Sentinel'
+    note Steps | grep -E '1\. Give db a failover \(app.yaml:[0-9]+\).*, with Redis Sentinel'
     is_explained
 }
 

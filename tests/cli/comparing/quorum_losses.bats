@@ -90,8 +90,8 @@ setup() {
     pdftotext -f 1 -l 1 charts/slides.pdf - | grep -F "$left_out"
     pdftotext -f 2 -l 2 -layout charts/slides.pdf quorum.txt
     grep -F "Outages of the only zone decide" quorum.txt
-    [ "$(grep -cE ' [3-6] yr +[0-9] h.* zone outages' quorum.txt)" = 2 ]
-    grep -E ' 3 yr +-' quorum.txt
+    [ "$(grep -cE ' [3-6] yr +zone outages' quorum.txt)" = 2 ]
+    grep -E ' 3 yr +region and network' quorum.txt
     jq -e '[.advice.summary.rows[].quorum | select(.losses_per_year) | .main_cause == "zone outage"
         and (.left_out_per_year - 0.33 | fabs) < 1e-9 and .median_loss_s > 3600 and .median_loss_s < 21600]
         | length == 2 and all' answer.json

@@ -37,8 +37,8 @@ holds() {
     nines compare "$(members 5)" --replicas 3,5 --years 20 --export "json=$BATS_TEST_TMPDIR/5.json"
     expect_code 0
     out_has 'Recommendation: keep 5 replicas'
-    # The screen begins with the current design. The JSON keeps the order of the command line.
-    grep -m1 -E '^[> ] [35] replicas' <<<"$out" | grep '5 replicas (current)'
+    # The screen begins with the smallest size. The JSON keeps the order of the command line.
+    grep -m1 -E '^[> ] [35] replicas' <<<"$out" | grep '3 replicas'
     jq -e '.advice.summary.rows | .[0].design == "3 replicas" and (.[0].if_a_node_fails_in_a_drain | .down_share == 1
         and (.text | test("^down [0-9.]+ (s|min)$"))) and .[1].if_a_node_fails_in_a_drain.text == "stays up"' \
         "$BATS_TEST_TMPDIR/5.json"

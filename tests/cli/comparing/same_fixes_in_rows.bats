@@ -25,7 +25,8 @@ embedded=configs/designs/embedded-etcd.yaml
     file sites.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, catalog: on-prem, zones: {a: 3},
         sites: [{zone: b, price: 9000/month}, {zone: c, price: 9000/month}]}'
     nines compare "$BATS_TEST_TMPDIR/sites.yaml" --replicas 5,3 --export json="$BATS_TEST_TMPDIR/all.json"
-    grep -E '^Option +3 nodes in 3 zones \(\+.18,000/mo\) would also stay up if a zone fails' <<<"$out"
+    grep -E '^  3 nodes in 3 zones .* stays up .* [$]18,[0-9]{3}$' <<<"$out"
+    refute out_has Option # It would repeat that row.
     jq -e '.advice | .design == "3 nodes" and [.summary.rows[] | select(.proposed).design] == ["3 nodes in 3 zones"]' \
         "$BATS_TEST_TMPDIR/all.json"
 }

@@ -93,8 +93,8 @@ END
 }
 
 @test "the downtime that a recommendation adds is a price, and no risk" {
-    nines compare configs/designs/kubeadm-7-nodes-1-zone.yaml --replicas 3,5 --survive drain --precision 20% -j 1
-    grep -E "The recommended design (adds|may add) .* of downtime a year\.$" <<<"$out"
+    nines compare configs/designs/kubeadm-3-nodes-1-zone.yaml --replicas 1,3 --slo 99 --survive none --precision 20% -j 1
+    grep -E "The recommended design (raises|may raise) the downtime from .* to .* a year\.$" <<<"$out"
     refute grep -E "risky|pull requests" <<<"$out"
 }
 

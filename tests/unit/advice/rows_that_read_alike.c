@@ -3,6 +3,8 @@
 #include <criterion/criterion.h>
 
 #include "models/advice/estimates/estimates_internal.h"
+#include "models/advice/words/decision_words.h"
+#include "models/advice/words/quorum_words.h"
 
 static struct ha_advice_row row[3];
 
@@ -52,4 +54,46 @@ Test(alike_rows, neither_a_miss_nor_a_vague_study_borrows_a_pass)
     ha_find_alike(row, 3, 0, 0, true);
     cr_expect_null(row[1].like);
     cr_expect_null(row[2].like);
+}
+
+/* Two rows of one size lose their quorum once in a and b years, to a factor of two. The
+ * first estimate is a little more precise. */
+static void expect_cells(double a, double b, const char *first, const char *second)
+{
+    struct ha_table_row table[] = {{.row = &row[0]}, {.row = &row[1]}};
+
+    set_row(0, 100, 3, HA_SLO_MET);
+    set_row(1, 100, 3, HA_SLO_MET);
+    row[0].losses.per_year = (struct sim_estimate){1 / a, 0.5 / a, 1.9 / a, true};
+    row[1].losses.per_year = (struct sim_estimate){1 / b, 0.5 / b, 2 / b, true};
+    ha_summary_add_quorum_figures(&(struct ha_summary){.n = 2, .row = table});
+    cr_expect_str_eq(ha_quorum_cell(&table[0]).s, first);
+    cr_expect_str_eq(ha_quorum_cell(&table[1]).s, second);
+}
+
+Test(alike_rows, equal_sizes_share_a_cell_that_both_intervals_allow)
+{
+    expect_cells(1200, 800, "over 1,000 yr", "over 1,000 yr");
+    expect_cells(300, 400, "300 yr", "300 yr");
+    expect_cells(600, 190, "400 yr", "400 yr");
+    expect_cells(20, 300, "20 yr", "300 yr");
+}
+
+Test(alike_rows, only_a_measured_gain_outside_the_rows_is_printed)
+{
+    struct sim_arena arena;
+    const struct ha_decision d = {.arena = &arena, .row = row};
+    struct ha_step step = {.state = HA_STEP_LEFT,
+                           .is_setting = true,
+                           .level_s = 3600,
+                           .saved_s = {720, -1000, 2400, true}};
+
+    sim_arena_init(&arena);
+    cr_expect_str_eq(ha_step_effect(&d, &step, HA_SURVIVES_NONE, NULL).text, "");
+    step.saved_s.low = 600;
+    cr_expect_str_eq(ha_step_effect(&d, &step, HA_SURVIVES_NONE, NULL).text,
+                     ": saves 12 min/yr");
+    step.state = HA_STEP_ADVISED;
+    cr_expect_str_eq(ha_step_effect(&d, &step, HA_SURVIVES_NONE, NULL).text, "");
+    sim_arena_clear(&arena);
 }

@@ -1,0 +1,101 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The cells and sentences of a comparison speak of the right row, and of the right failure.
+# shellcheck disable=SC2154 # the helpers set out
+
+load ../helpers
+load ../small_designs
+
+quick=(--years 2 --method crude)
+
+setup() {
+    t=$BATS_TEST_TMPDIR
+}
+
+# local_etcd REPLICAS [POD_FIELD]
+local_etcd() {
+    file kv.yaml <<<"{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kv}, spec: {replicas: $1,
+        selector: {matchLabels: {app: kv}},
+        volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: local-path}}],
+        template: {metadata: {labels: {app: kv}}, spec: {containers: [{name: a, image: etcd}], ${2:-}}}}}"
+}
+
+# At home, a machine is lost 0.15 times a year, and its disk 0.015 times. That is once in 6 years,
+# and mistakes add a little.
+@test "the screen and the deck say how often a single server loses its data" {
+    nines compare --control-plane k3s --replicas 1,3 --zones 1 --catalog homelab --precision 30% --charts "$t/c"
+    says "With 3 nodes, the API tolerates a node failure, but not a zone outage"
+    for text in "$out" "$(pdftotext -raw "$t/c/slides.pdf" -)"; do
+        tr -s ' \n' ' ' <<<"$text" |
+            grep 'With 1 node, the only copy of the data is on one machine. The data are lost once in [4-6] years'
+    done
+}
+
+@test "without a count of the losses, the hardware gives their rate, and a network disk has none" {
+    local_etcd 1
+    nines run "$t/kv.yaml" --catalog homelab "${quick[@]}"
+    says "Broken hardware alone loses the data once in 6 years."
+    nines run --control-plane kubeadm --nodes 1 --set disk=network "${quick[@]}"
+    expect_code 0
+    refute out_has "only copy"
+}
+
+@test "local disks are a finding only if one node can hold most members" {
+    local has='any(.findings[]; .rule == "node-local-data")' lint=(lint "$t/kv.yaml" --no-price --fail-on never)
+    local apart='topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname,
+        whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: kv}}}]'
+
+    local_etcd 5
+    answers 0 "$has" "${lint[@]}"
+    local_etcd 1 "$apart"
+    answers 0 "$has" "${lint[@]}"
+    local_etcd 5 "$apart"
+    answers 0 "$has | not" "${lint[@]}"
+    file two.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a], nodePools: [{count: 2}]}'
+    answers 0 "$has" "${lint[@]}" -f "$t/two.yaml"
+}
+
+@test "sizes rise in the text but not in the JSON, and a certain outage is no risk" {
+    nines compare --control-plane rke2 --nodes 3 --replicas 5,2,3,1 --survive node "${quick[@]}" \
+        --export json="$t/a.json"
+    [ "$(sed -nE 's/^[> ] ([0-9]) node.*/\1/p' <<<"$out" | paste -sd,)" = 1,2,3,5 ]
+    grep '^> 3 nodes' <<<"$out"
+    [ "$(grep -cE '^  [12] node.* goes down' <<<"$out")" = 2 ]
+    jq -e '[.advice.summary.rows[].quorum.members] == [5, 2, 3, 1]' "$t/a.json"
+}
+
+@test "without a current size, the second line is about the recommended one" {
+    nines compare --control-plane talos --replicas 1,3 --zones 2 --survive zone "${quick[@]}"
+    says "With 3 nodes in 2 zones, a zone outage can take the API down"
+    nines compare --control-plane talos --replicas 1,2 --zones 1 "${quick[@]}"
+    says "With 1 node, a node failure can take the API down."
+}
+
+@test "a step names the required failure" {
+    file v.yaml <<<'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}},
+        statefulSet: {highAvailability: {replicas: 3}}}'
+    nines compare "$t/v.yaml" --replicas 3,5 --nodes 6 --node-type m6i.2xlarge --zones 3 --usage 60% \
+        --survive drain "${quick[@]}"
+    echo "$out"
+    tr -s ' \n' ' ' <<<"$out" | grep -E 'over the nodes \([^)]*\), to tolerate a node failure during a drain'
+}
+
+@test "no node is blamed for a database, and no step has a gain beside the rows" {
+    file v.yaml <<<'controlPlane: {backingStore: {database: {external: {enabled: true, dataSource: "mysql://db"}}}}'
+    nines run "$t/v.yaml" --catalog gcp --precision 30% --charts "$t/c"
+    grep -E '<desc>If the database fails over, the API pauses for [0-9]+ s</desc>' "$t/c/failover.svg"
+    out_has "Steps "
+    refute out_has saves
+}
+
+@test "a choice that a tolerated failure makes is not undecided" {
+    answers 0 '.advice | .undecided_against == null and (.design | test("3"))' compare --control-plane vcluster \
+        --vary controlPlane.coredns.deployment.replicas=1,2,3 --service dns
+}
+
+@test "the vague estimate of a size that has lost makes no answer partial" {
+    nines compare --control-plane rke2 --replicas 2,3 --catalog homelab --slo 99.9 --export json="$t/a.json"
+    jq -e '[.designs[] | .. | .partial? | values] == [true, false]' "$t/a.json"
+    says "use 3 nodes"
+    refute out_has "Partial result"
+}
