@@ -31,6 +31,7 @@
  * loft-sh/vcluster pkg/certs/watcher.go (patches etcd first, then at once the control
  * plane).
  */
+#include "models/kube/hanging_rollouts.h"
 #include "models/kube/kube.h"
 
 #define N_KINDS 3
@@ -55,12 +56,35 @@ uint8_t ha_rollout_cause(const struct ha_kube *k)
     return (uint8_t)fm_of[__builtin_ctz(k->head->rolling | 1U << (N_KINDS - 1))];
 }
 
-bool ha_rollout_waits_for(const struct ha_kube *k, uint32_t pod)
+bool ha_rollout_hangs_on(const struct ha_kube *k, uint32_t pod)
 {
     const struct ha_kube_workload *load = ha_kube_workload_of(k, pod);
     return k->head->rolling != 0 && !load->is_statefulset && !load->is_recreated &&
-           load->max_unavailable == 0 && k->pod[pod].stage == HA_POD_PENDING &&
+           (load->max_unavailable == 0 || !k->plan->is_drill) &&
+           k->pod[pod].stage == HA_POD_PENDING &&
            k->pod[pod].flags == HA_POD_UNPLACEABLE;
+}
+
+bool ha_rollout_waits_for(const struct ha_kube *k, uint32_t pod)
+{
+    return ha_rollout_hangs_on(k, pod) &&
+           ha_kube_workload_of(k, pod)->max_unavailable == 0;
+}
+
+uint32_t ha_rollout_n_kept(const struct ha_kube *k, const struct ha_kube_workload *load)
+{
+    const uint32_t n_wanted = ha_kube_n_wanted(k, load);
+    uint32_t n_hanging = 0;
+    uint32_t n_others = 0;
+
+    for (uint32_t i = 0; k->head->rolling != 0 && i < load->n_pods; i++) {
+        const bool hangs = ha_rollout_hangs_on(k, load->first_pod + i);
+
+        n_hanging += hangs;
+        n_others += !hangs && k->pod[load->first_pod + i].stage != HA_POD_ABSENT;
+    }
+    return n_hanging > 0 && n_others < n_wanted && !k->plan->is_drill ? n_others
+                                                                      : n_wanted;
 }
 
 bool ha_rollout_waits_for_volume(const struct ha_kube *k,

@@ -9,6 +9,7 @@
  * ha_kube_view_const and must not write through it. One cast through uintptr_t here
  * saves a second, const set of types for every row.
  */
+#include "models/kube/hanging_rollouts.h"
 #include "models/kube/kube.h"
 
 static struct ha_kube make_view(const struct ha_kube_plan *plan, struct sim_run *run,
@@ -81,7 +82,7 @@ static bool workload_is_calm(const struct ha_kube *k,
     for (uint32_t p = load->first_pod; p < load->first_pod + load->n_pods; p++) {
         const struct ha_pod_row *pod = &k->pod[p];
         if (pod->stage == HA_POD_ABSENT ||
-            (pod->stage == HA_POD_PENDING && ha_rollout_waits_for(k, p))) {
+            (pod->stage == HA_POD_PENDING && ha_rollout_hangs_on(k, p))) {
             continue;
         }
         if (pod->stage != HA_POD_RUNNING || pod->restarts != 0 ||
@@ -91,7 +92,7 @@ static bool workload_is_calm(const struct ha_kube *k,
         }
         n_good++;
     }
-    return n_good == ha_kube_n_wanted(k, load);
+    return n_good == ha_rollout_n_kept(k, load);
 }
 
 static bool volume_is_calm(const struct ha_kube *k, uint32_t v)
@@ -103,12 +104,12 @@ static bool volume_is_calm(const struct ha_kube *k, uint32_t v)
            (!load->is_attachable || volume->stage == HA_VOLUME_ATTACHED);
 }
 
-/* A roll-out can hang for weeks while all replicas serve. That must count as calm, or
+/* A roll-out can hang for weeks while the service is up. That must count as calm, or
  * importance sampling would search no rare outages in this time. */
 static bool rollout_hangs(const struct ha_kube *k)
 {
     for (uint32_t p = 0; p < k->plan->n_pods; p++) {
-        if (ha_rollout_waits_for(k, p)) {
+        if (ha_rollout_hangs_on(k, p)) {
             return true;
         }
     }

@@ -24,6 +24,7 @@
  */
 #include "models/workloads/components.h"
 
+#include "models/kube/hanging_rollouts.h"
 #include "models/workloads/behaviour.h"
 #include "models/workloads/dependencies.h"
 #include "models/workloads/workload_events.h"
@@ -92,7 +93,7 @@ static double share_broken(const struct ha_world *v,
         fine += v->pod[pod].phase == HA_APP_UP ||
                 !ha_infra_is_reachable(&v->k->infra, row->node);
     }
-    const uint32_t wanted = ha_kube_n_wanted(v->k, load);
+    const uint32_t wanted = ha_rollout_n_kept(v->k, load);
 
     return fine < wanted ? (double)(wanted - fine) / wanted : 0.0;
 }

@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/kube/hanging_rollouts.h"
 #include "models/workloads/behaviour.h"
 #include "models/workloads/dependencies.h"
 #include "models/workloads/failed_requests.h"
@@ -237,6 +238,24 @@ static void blame(const void *plan_ptr, const struct sim_run *run, uint32_t serv
     ha_services_blame(&v, service, share);
 }
 
+/* Returns true if a rollout hangs on this pod, and no request fails meanwhile. A
+ * rollout that has stopped old pods may have left too few. It may also have freed a
+ * node, and then the scheduler is about to try again. */
+static bool hangs_harmlessly(const struct ha_world *v, const struct sim_run *run,
+                             uint32_t pod)
+{
+    const struct ha_world_row *common = common_of(v->plan, run);
+    const struct ha_kube_workload *load = ha_kube_workload_of(v->k, pod);
+
+    if (ha_rollout_waits_for(v->k, pod) &&
+        ha_rollout_n_kept(v->k, load) == ha_kube_n_wanted(v->k, load)) {
+        return true;
+    }
+    return ha_rollout_hangs_on(v->k, pod) && common->down == 0 &&
+           common->is_degraded == 0 &&
+           !sim_is_armed(run, ha_kube_slot(v->k->plan, HA_PURPOSE_POD_STEP, pod));
+}
+
 static bool programs_are_calm(const struct ha_kube *k, const struct sim_run *run)
 {
     struct ha_world v = ha_world_view(k);
@@ -246,7 +265,7 @@ static bool programs_are_calm(const struct ha_kube *k, const struct sim_run *run
         const bool exists = k->pod[pod].stage != HA_POD_ABSENT;
 
         if (row->data != 0 || row->is_failing ||
-            (exists && row->phase != HA_APP_UP && !ha_rollout_waits_for(k, pod))) {
+            (exists && row->phase != HA_APP_UP && !hangs_harmlessly(&v, run, pod))) {
             return false;
         }
     }

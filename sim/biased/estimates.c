@@ -290,10 +290,11 @@ static double widen_for_endless(const struct sim_bias_batch *batch, uint32_t n)
     return 1.0;
 }
 
-/* A rollout can hang for months. Failures that stop everything are forced only in
- * healthy states, and the few excursions that last so long mostly meet none. So the
- * downtime of that share of the time may be missing. More visits hardly change this,
- * so the allowance does not keep a run from ending. */
+/* A model can stay unhealthy for months, as when a StatefulSet's pod fits on no node.
+ * Failures that stop everything are forced only in healthy states, and the few
+ * excursions that last so long mostly meet none. So the downtime of that share of the
+ * time may be missing. More visits hardly change this, so the allowance does not keep a
+ * run from ending. */
 static double stuck_share(const struct sim_batches *view,
                           const struct sim_bias_batch *batch)
 {

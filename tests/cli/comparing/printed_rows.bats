@@ -30,11 +30,21 @@ compare() {
     [ "$(grep -oE '99\.[0-9]+% +[0-9.]+ min' <<<"$out" | uniq -c | awk '{ print $1 }')" = 2 ]
 }
 
-# Only region and network outages stop seven such pods, for 9.2 minutes a year. Their rollouts
-# hang for a tenth of the time, and a study then meets too few of those outages.
-@test "the interval of a design whose rollouts hang reaches the downtime of its region" {
-    nines run $data/hanging-rollouts.yaml --method biased --precision 8% --export json="$BATS_TEST_TMPDIR/a.json"
-    holds '.services[0].downtime_min_per_year | .low < 9.2 and .high > 9.2'
+# Only region and network outages stop such pods, for 9.2 minutes a year. The rollouts of seven
+# hang for a tenth of the time, with one pod missing. Those of five on six nodes hang for longer.
+@test "a design whose rollouts hang has the downtime of its region" {
+    for size in "--replicas 7" "--replicas 5 --nodes 6 --node-type m6i.xlarge"; do
+        # shellcheck disable=SC2086 # size holds several flags
+        answers 0 '.services[0].downtime_min_per_year | (.estimate - 9.2 | fabs) < 0.15 and .high < 9.7' \
+            run $data/hanging-rollouts.yaml $size --method biased --precision 8%
+    done
+}
+
+# A tenth of a year is 52,600 minutes. Importance sampling would lose them if it took such a
+# rollout for healthy.
+@test "a rollout that hangs with too few pods is downtime" {
+    answers 0 '.services[0].downtime_min_per_year.estimate | . > 30000 and . < 100000' \
+        run $data/hanging-rollouts.yaml --set workloads.proxy.needs=7 --method biased --years 8
 }
 
 # One zone in three has the member's volume, and a zone outage of AWS lasts about 8 hours.
