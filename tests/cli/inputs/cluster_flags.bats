@@ -102,8 +102,9 @@ class() {
     refused "has its own nodes" "fleet $dump --set host.whatIf.zones=2" fleet $dump --zones 2
     refused "has its own nodes" "place configs/designs/kubeadm-3-nodes-3-zones.yaml --replicas 5" \
         place configs/designs/kubeadm-3-nodes-3-zones.yaml --nodes 5
-    diff <("$NINES" fleet "$d/nodes.yaml" --usage 70% | sed '/^Assumptions/,$d') \
-        <("$NINES" fleet "$d/nodes.yaml" --set host.usage=70% | sed '/^Assumptions/,$d')
+    # The answers differ in one assumption, which only the flag states.
+    diff <("$NINES" fleet "$d/nodes.yaml" --usage 70% | tr -s ' \n' ' ' | sed 's/ no load but the stated one;//') \
+        <("$NINES" fleet "$d/nodes.yaml" --set host.usage=70% | tr -s ' \n' ' ')
     nines fleet "$d/nodes.yaml" --usage 70%
     expect_code 3
 }
