@@ -129,5 +129,6 @@ build/fuzz/%: tests/fuzz/%.c tests/fuzz/merged_design.c $(FUZZ_OBJ) $(subst $(B)
 $(B)/all.a: $(LIB_OBJ) $(BUILT_IN)
 	@rm -f $@ && ar rcs $@ $^
 
-mutation: deps $(TEST_BINS) $(B)/all.a ## break placement in 73 ways; the tests must notice each
-	@JOBS=$(JOBS) CC="$(CC)" tests/mutation/run.sh $(B)
+mutation: deps $(TEST_BINS) $(B)/all.a ## break each rule of placement and of stopping; the tests must notice
+	@JOBS=$(JOBS) CC="$(CC)" tests/mutation/run.sh $(B) placement
+	@JOBS=$(JOBS) CC="$(CC)" tests/mutation/run.sh $(B) stopping

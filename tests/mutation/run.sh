@@ -1,28 +1,37 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Breaks placement in many small ways, one at a time, and expects the tests to notice
-# each: mutants.txt has one deliberate error a line. Each mutant is compiled from a copy
+# run.sh BUILD placement|stopping
+#
+# Breaks those rules in many small ways, one at a time, and expects the tests to notice
+# each: their list has one deliberate error a line. Each mutant is compiled from a copy
 # and linked before the objects of the build ($1), so that it replaces the original.
 # Prints the survivors and fails if there are any.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 objects=${1:-build/release}
-work=build/mutation
+rules=${2:-placement}
+work=build/mutation/$rules
 cc=${CC:-gcc}
 flags=(-std=c17 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE -O1 -ffp-contract=off
     -DHAVE_INLINE -pthread -I.)
-tests=("$objects"/tests/{support/cluster,unit/kube/sched_oracles,oracle/sched_cases}.o)
+if [ "$rules" = stopping ]; then
+    folder=sim
+    tests=("$objects"/tests/{support/kofn,unit/sim/{stopping_rules,engine_rounds,test_batches}}.o)
+else
+    folder=models
+    tests=("$objects"/tests/{support/cluster,unit/kube/sched_oracles,oracle/sched_cases}.o)
+fi
 libs=(-lgsl -lgslcblas -lyaml -ljansson -lsqlite3 -lutf8proc -lamd -lm -pthread -lcriterion)
 
 rm -rf "$work"
 mkdir -p "$work/logs"
-# build PROGRAM [OBJECT]: the tests of placement, with one object replaced.
+# build PROGRAM [OBJECT]: the tests of the rules, with one object replaced.
 build() { $cc -o "$1" "${tests[@]}" "${@:2}" "$objects/all.a" "${libs[@]}"; }
 
 # One mutant: number, file, sed expression, description.
 try_mutant() {
     local file mutant=$work/mutant$1 log=$work/logs/$1
-    file=$(find models -name "$2")
+    file=$(find $folder -name "$2")
     sed -e "$3" "$file" > "$mutant.c"
     if cmp -s "$file" "$mutant.c"; then
         echo "stale: $2: $3 ($4)"
@@ -47,10 +56,10 @@ while IFS=$'\t' read -r file expression about; do
     n=$((n + 1))
     try_mutant "$n" "$file" "$expression" "$about" >> "$work/bad" &
     while [ "$(jobs -rp | wc -l)" -ge "${JOBS:-3}" ]; do wait -n; done
-done < <(grep -v '^#' tests/mutation/mutants.txt | sed -e 's/ | /\t/; s/ | \([^|]*\)$/\t\1/')
+done < <(grep -v '^#' "tests/mutation/$rules.txt" | sed -e 's/ | /\t/; s/ | \([^|]*\)$/\t\1/')
 wait
 bad=$(wc -l < "$work/bad")
-echo "mutation: $((n - bad)) of $n mutants caught"
+echo "mutation: $((n - bad)) of $n mutants of $rules caught"
 if [ "$bad" -gt 0 ]; then
     cat "$work/bad"
     exit 1
