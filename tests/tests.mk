@@ -123,12 +123,13 @@ soak-changes: build/nines ## the check on pull requests passes ten harmless chan
 	@tests/laws/harmless_changes.py build/nines 40
 
 # With fewer seeds, the results are less precise than the recorded ones, and are only printed.
-references: $(B)/soak $(B)/row-studies ## the long runs that the soak compares with; after a change of the model
+references: $(B)/soak $(B)/row-studies $(B)/test-oracle ## the long runs that the soak compares with; after a change of the model
 	@$(B)/soak references $(SOAK_SEEDS) > $(B)/designs.tsv && cat $(B)/designs.tsv
 	@$(B)/soak quorum-references $(SOAK_SEEDS) > $(B)/quorums.tsv && cat $(B)/quorums.tsv
 	@[ $(SOAK_SEEDS) != 1000 ] || cp $(B)/designs.tsv $(B)/quorums.tsv tests/data/plain/
 	@tests/rows/row_coverage.py --record $(B)/row-studies > $(B)/rows.tsv
 	@cp $(B)/rows.tsv tests/rows/long_studies.tsv
+	@RECORD=1 $(B)/test-oracle --filter 'vcluster_unseen/*'
 
 reference: build/nines ## write docs/reference, the printed examples, and the charts that they draw
 	@tests/docs/reference.py build/nines docs/reference
