@@ -21,7 +21,8 @@ static const struct {
     double min_s, max_s;
 } movers[] = {
     /* Since version 1.1.0, its lease is 15/10/2 s (kube-vip: cmd/kube-vip.go). Most
-     * takeovers of such a lease take this long (tests/data/timing/lease_failover.csv). */
+     * takeovers of such a lease take this long
+     * (tests/data/timing/lease_failover.csv). */
     {"kube-vip", 15, 19},
     /* An etcd session of 60 s, renewed every 20 s (siderolabs/talos:
      * network/operator/vip.go; etcd: client/v3/concurrency/session.go). */
@@ -89,8 +90,8 @@ int ha_control_plane_check_timers(const struct ha_yaml *tree, struct sim_err *er
     return code;
 }
 
-/* K3s and RKE2 save snapshots of their own etcd on each server's disk. Those of a single
- * server are lost with its data, so they do not count. */
+/* K3s and RKE2 save snapshots of their own etcd on each server's disk. Those of a
+ * single server are lost with its data, so they do not count. */
 static void plan_snapshots(struct ha_design *design, const struct ha_yaml *tree)
 {
     struct ha_param_value *hours = &design->catalog.value[HA_PARAM_BACKUP_INTERVAL];

@@ -66,8 +66,8 @@ static uint32_t plan_slow_fsync(const struct ha_world_plan *plan,
 }
 
 /* A request to a stalled store waits, and is not refused. So no try is the last one: a
- * renewal succeeds if the store returns before the deadline, which counts from the first
- * try in the stall (recorded in tests/data/timing/manager_exits.csv). */
+ * renewal succeeds if the store returns before the deadline, which counts from the
+ * first try in the stall (recorded in tests/data/timing/manager_exits.csv). */
 static void plan_deadline(const struct ha_lease_times *t, struct ha_builder *b,
                           struct ha_lease_plan *lease)
 {

@@ -237,8 +237,9 @@ static uint32_t largest_quorum(const struct ha_design *design)
     return n;
 }
 
-/* Equal zones may hold more than the n workers that are wanted. This takes one from each of the
- * last zones, as --nodes spreads them, if the design is still enough then. */
+/* Equal zones may hold more than the n workers that are wanted. This takes one from
+ * each of the last zones, as --nodes spreads them, if the design is still enough
+ * then. */
 static void keep_total(struct ha_completion *c, uint32_t n)
 {
     const struct ha_host *host = &c->root->lint.design->host;

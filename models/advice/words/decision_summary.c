@@ -203,8 +203,8 @@ const char *ha_design_words(const struct ha_decision *d,
     const char *size = ha_replicas_title(d->arena, design, n);
     const char *name = is_resized || is_counted ? size : row->title;
     const bool is_external = design->vcluster.store == &ha_stores[HA_STORE_ETCD_NODES];
-    /* A name that counts the API servers must not hide an etcd of another size or on further machines, or that
-     * only etcd changes. */
+    /* A name that counts the API servers must not hide an etcd of another size or on
+     * further machines, or that only etcd changes. */
     const bool hides_etcd =
         n_members > 0 && ha_design_varied(design) == design->vcluster.cp &&
         strstr(name, size) != NULL && strstr(name, "member") == NULL &&
