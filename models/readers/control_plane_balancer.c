@@ -40,12 +40,17 @@ void ha_balancer_settle(struct ha_layers *l)
     }
 }
 
-void ha_balancer_warn(struct ha_design *design)
+bool ha_vip_spans_aws(const struct ha_design *design)
 {
     const struct ha_vcluster *vc = &design->vcluster;
 
-    if (vc->address_moves.is_set && strcmp(design->catalog.name, "aws") == 0 &&
-        ha_zones_in_use(&design->host, vc->cp->replicas) > 1) {
+    return vc->address_moves.is_set && strcmp(design->catalog.name, "aws") == 0 &&
+           ha_zones_in_use(&design->host, vc->cp->replicas) > 1;
+}
+
+void ha_balancer_warn(struct ha_design *design)
+{
+    if (ha_vip_spans_aws(design)) {
         ha_design_warn(design,
                        "A virtual IP cannot move between AWS zones: add --set "
                        "loadBalancer.kind=cloud, or name your provider with --catalog");

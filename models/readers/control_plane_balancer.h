@@ -12,7 +12,10 @@ bool ha_is_cloud(const char *catalog);
  * leaves the cloud or describes a virtual IP. */
 void ha_balancer_settle(struct ha_layers *l);
 
-/* Warns if the virtual IP of the design would have to move between zones of AWS. */
+/* Returns true if the design's virtual IP would have to move between zones of AWS. */
+bool ha_vip_spans_aws(const struct ha_design *design);
+
+/* Warns of such a virtual IP. */
 void ha_balancer_warn(struct ha_design *design);
 
 #endif

@@ -15,6 +15,7 @@
 #include "models/design/fingerprint.h"
 #include "models/design/syncer.h"
 #include "models/fleet/fleet_load.h"
+#include "models/readers/control_plane_balancer.h"
 
 const char *ha_choice_reason_key(enum ha_choice_reason reason)
 {
@@ -301,6 +302,10 @@ static struct ha_contender offer_of(const struct ha_estimates *e,
         .gives_up_failure = ha_path_given_up(today, row->waypoint) != NULL,
         .lost_headroom = find_lost_headroom(today, d->root)};
 
+    /* A cloud's load balancer is never given up for an address that cannot work. */
+    offer.is_barred |=
+        ha_vip_spans_aws(design) &&
+        today->start->variant.target->design.vcluster.balancer_usd_month > 0;
     if (!d->downtime_s.is_known) {
         offer.downtime_s = s->mttff_s.is_known ? 1 / s->mttff_s.value : HUGE_VAL;
     }

@@ -42,6 +42,11 @@ moves_in() {
     done
 }
 
+@test "a virtual IP across the zones of AWS does not win by its price" {
+    nines compare --control-plane talos --vary loadBalancer.kind=vip,cloud "${quick[@]}"
+    says "> load balancer kind: cloud"
+}
+
 @test "each distribution moves its address with its own program and timers" {
     moves_in "3.1 s" --control-plane k0s --catalog on-prem
     moves_in "17 s" --control-plane k0s --catalog on-prem --set loadBalancer.vip=kube-vip
