@@ -204,7 +204,7 @@ static uint32_t draw_node(const struct ha_trial *t, const struct ha_batch *b)
         servers |= ha_infra_duties(&k.infra, b->node[i]) & HA_DUTY_SERVER;
     }
     for (uint32_t node = 0; node < k.plan->n_nodes; node++) {
-        const uint64_t key[2] = {t->seed, node};
+        const uint64_t key[2] = {t->seed, sim_id("%s", k.infra.plan->node_id[node])};
         const uint64_t lot = (uint64_t)(stays && zone[node] == zone[b->node[0]]) << 63 |
                              ha_fingerprint_bytes(key, sizeof(key)) >> 1;
 

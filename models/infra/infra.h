@@ -237,7 +237,7 @@ struct ha_infra_plan {
     const char *const *volume_name;
     const char *const *link_name;
     /* Names of random streams. They do not depend on the name of the release. */
-    const char *const *pod_id, *const *volume_id, *const *link_id;
+    const char *const *pod_id, *const *volume_id, *const *link_id, *const *node_id;
     const struct ha_pod_links *pod_links; /* of each pod row */
     const uint8_t *node_duties;           /* enum ha_duty; NULL: none has any */
     const bool *node_is_spot;             /* NULL: none is */
@@ -270,8 +270,8 @@ struct ha_infra_spec {
     const char *const *node_name;
     const char *const *pod_name;
     const char *const *volume_name;
-    const char *const *pod_id, *const *volume_id;    /* NULL: the names */
-    const bool *node_is_spot, *node_is_consolidated; /* NULL: none is */
+    const char *const *pod_id, *const *volume_id, *const *node_id; /* NULL: the names */
+    const bool *node_is_spot, *node_is_consolidated;               /* NULL: none is */
     bool is_own_cluster;
     const uint32_t *node_rack; /* first node of its rack; NULL: no racks are known */
     const bool *volume_is_local;

@@ -39,7 +39,7 @@ static const char *entity_name(const struct ha_infra_plan *plan, enum ha_fm_kind
     case HA_KIND_ZONE:
         return plan->zone_name[entity];
     case HA_KIND_NODE:
-        return plan->node_name[entity];
+        return plan->node_id[entity];
     case HA_KIND_POD:
         return plan->pod_id[entity];
     case HA_KIND_VOLUME:
@@ -272,6 +272,7 @@ void ha_infra_plan_init(struct ha_infra_plan *plan, struct ha_builder *b,
         .node_name = spec->node_name,
         .pod_name = spec->pod_name,
         .volume_name = spec->volume_name,
+        .node_id = spec->node_id != NULL ? spec->node_id : spec->node_name,
         .pod_id = spec->pod_id != NULL ? spec->pod_id : spec->pod_name,
         .volume_id = spec->volume_id != NULL ? spec->volume_id : spec->volume_name,
         .node_is_spot = spec->node_is_spot,

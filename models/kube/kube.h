@@ -94,6 +94,8 @@ uint16_t ha_placement_find(struct ha_kube *k, uint32_t pod);
 /* Before a pod is placed: draws what other pods use of each node, unless it is known
  * from another placement a short time ago (host_load.c). */
 void ha_host_load_meet(struct ha_kube *k);
+/* Is this the typical drill, which places the pods as `nines place` does? */
+bool ha_host_load_is_kept(struct ha_kube *k);
 /* Before a pending pod is placed: draws the load of the nodes, and adds the pods of
  * lost nodes that come before this pod. */
 void ha_host_load_compete(struct ha_kube *k, uint32_t pod);

@@ -196,6 +196,36 @@ static uint32_t count_awake(const struct ha_kube_plan *plan)
     return count;
 }
 
+/* A verdict rests on a hundred placements, so chance decides whether a rare one is among
+ * them. That chance must not depend on how the user lists the zones. So a drill gives
+ * each zone a turn, by its size and then by its name, and spare machines come after all
+ * zones. If the sizes differ, the nodes' random streams are also named after the turns,
+ * so that zones of 1, 2 and 2 nodes get the same draws as zones of 2, 2 and 1. */
+static void plan_turns(struct ha_kube_plan *plan, struct sim_arena *arena,
+                       struct ha_infra_spec *out)
+{
+    const char **id = sim_arena_calloc(arena, plan->n_nodes, sizeof *id);
+    uint8_t *turn = sim_arena_calloc(arena, plan->n_nodes, sizeof *turn);
+    uint32_t size[HA_MAX_ZONES] = {0};
+    uint32_t n_named[2 * HA_MAX_ZONES] = {0};
+    for (uint32_t n = 0; n < plan->n_own_nodes; n++) {
+        size[out->node_zone[n]]++;
+    }
+    for (uint32_t n = 0; n < plan->n_nodes; n++) {
+        const uint32_t own = out->node_zone[n];
+        turn[n] = n < plan->n_own_nodes ? 0 : (uint8_t)plan->n_zones;
+        for (uint32_t z = 0; z < plan->n_zones; z++) {
+            const int order = strcmp(out->zone_name[z], out->zone_name[own]);
+            if (size[z] > size[own] || (size[z] == size[own] && order < 0)) {
+                turn[n]++;
+            }
+            out->node_id = size[z] != size[own] ? id : out->node_id;
+        }
+        id[n] = sim_arena_printf(arena, "%u-%u", turn[n], n_named[turn[n]]++);
+    }
+    plan->node_turn = turn;
+}
+
 static void plan_nodes(struct ha_kube_plan *plan, const struct ha_host *host,
                        struct sim_arena *arena, struct ha_infra_spec *out)
 {
@@ -240,6 +270,9 @@ static void plan_nodes(struct ha_kube_plan *plan, const struct ha_host *host,
     out->node_name = name;
     out->node_is_spot = any_spot ? spot : NULL;
     out->node_rack = plan_racks(plan->n_nodes, zone, rack, arena);
+    if (plan->is_drill) {
+        plan_turns(plan, arena, out);
+    }
 }
 
 static void plan_pods(struct ha_kube_plan *plan, struct sim_arena *arena,
@@ -359,7 +392,7 @@ static void plan_load(struct ha_kube_plan *plan, struct ha_builder *b, bool is_d
     }
     plan->load_choice = b->n_choices;
     for (uint32_t n = 0; ha_sched_has_others(plan->sched) && n < plan->n_nodes; n++) {
-        ha_build_choice(b, "node/%s/load", plan->infra.node_name[n]);
+        ha_build_choice(b, "node/%s/load", plan->infra.node_id[n]);
     }
     plan->keep_choice = is_drill ? ha_build_choice(b, "node/all/keep-load") : HA_NEVER;
 }

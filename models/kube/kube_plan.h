@@ -198,6 +198,7 @@ struct ha_kube_plan {
     struct ha_infra_plan infra;
     uint32_t n_zones, n_nodes, n_pods, n_volumes, n_workloads, n_pdbs;
     uint32_t n_own_nodes;       /* nodes from the start; the rest are spare rows */
+    const uint8_t *node_turn;   /* of each node in a drill: see plan_turns; else NULL */
     const uint32_t *node_group; /* of each node; 0: none */
     uint32_t n_groups;
     const struct ha_node_group *group;     /* by node_group */

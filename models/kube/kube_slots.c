@@ -12,7 +12,7 @@ static const char *const *entities(const struct ha_kube_plan *plan, uint32_t pur
     static const char *const all[] = {"all"};
     if (purpose <= HA_PURPOSE_NODE_RETIRE) {
         *n = plan->n_nodes;
-        return plan->infra.node_name;
+        return plan->infra.node_id;
     }
     switch (purpose) {
     case HA_PURPOSE_ZONE_TOKEN:

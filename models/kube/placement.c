@@ -38,6 +38,20 @@ void ha_placement_init(struct ha_kube *k)
     }
 }
 
+/* Returns the best node that comes at this place if the zones take their turns. */
+static uint16_t take_in_turn(const struct ha_kube *k, const struct ha_sched_verdict *v,
+                             uint32_t place)
+{
+    SIM_CHECK(place < v->n_best);
+    for (uint32_t turn = 0;; turn++) {
+        for (uint32_t i = 0; i < v->n_best; i++) {
+            if (k->plan->node_turn[v->best[i]] == turn && place-- == 0) {
+                return (uint16_t)v->best[i];
+            }
+        }
+    }
+}
+
 static uint16_t choose(struct ha_kube *k, uint32_t pod,
                        const struct ha_sched_verdict *v)
 {
@@ -49,6 +63,9 @@ static uint16_t choose(struct ha_kube *k, uint32_t pod,
     uint32_t pick = 0;
     if (n_nodes > 1 && !k->plan->takes_first_node) {
         pick = sim_choose(k->run, k->plan->place_choice + pod, n_nodes, NULL);
+    }
+    if (k->plan->is_drill && pick < v->n_best && !ha_host_load_is_kept(k)) {
+        return take_in_turn(k, v, pick);
     }
     return (uint16_t)ha_idle_take_best(k, v, pick);
 }

@@ -22,15 +22,26 @@
 #define FNV32_PRIME 16777619u
 #define ZONE_LABEL  "topology.kubernetes.io/zone"
 
+/* The provisioner sorts the zones by their names. */
 static uint32_t zone_in_turn(const struct ha_workload *w, uint32_t ordinal,
-                             uint32_t n_zones)
+                             const struct ha_host *host)
 {
     uint32_t hash = FNV32_BASIS; /* FNV-1, as hash/fnv.New32 of Go */
 
     for (const char *c = w->name; *c != '\0'; c++) {
         hash = (hash * FNV32_PRIME) ^ (unsigned char)*c;
     }
-    return n_zones > 0 ? (hash + ordinal) % n_zones : 0;
+    for (uint32_t z = 0; z < host->n_zones; z++) {
+        uint32_t n_before = 0;
+
+        for (uint32_t other = 0; other < host->n_zones; other++) {
+            n_before += strcmp(host->zone[other].name, host->zone[z].name) < 0;
+        }
+        if (n_before == (hash + ordinal) % host->n_zones) {
+            return z;
+        }
+    }
+    return 0;
 }
 
 int32_t ha_render_volume_zone(const struct ha_host *host, const struct ha_workload *w,
@@ -47,7 +58,7 @@ int32_t ha_render_volume_zone(const struct ha_host *host, const struct ha_worklo
     }
     return bound == NULL && class != NULL && class->is_immediate &&
                    ha_storage_is_zonal(class->provisioner) && host->n_zones > 0
-               ? (int32_t)zone_in_turn(w, ordinal, host->n_zones)
+               ? (int32_t)zone_in_turn(w, ordinal, host)
                : -1;
 }
 

@@ -70,7 +70,7 @@ static uint32_t draw_level(struct ha_kube *k, uint32_t node)
 }
 
 /* Never by chance: a typical drill orders it, to have the loads of `nines place`. */
-static bool keeps_loads(struct ha_kube *k)
+bool ha_host_load_is_kept(struct ha_kube *k)
 {
     static const double odds[] = {1, 0};
 
@@ -80,7 +80,7 @@ static bool keeps_loads(struct ha_kube *k)
 
 static void draw(struct ha_kube *k)
 {
-    const bool is_kept = keeps_loads(k);
+    const bool is_kept = ha_host_load_is_kept(k);
 
     for (uint32_t n = 0; !is_kept && n < k->plan->n_nodes; n++) {
         ha_sched_set_others(k->plan->sched, k->sched_state, n, draw_level(k, n));
