@@ -124,7 +124,8 @@ static void follow_setting(struct ha_workload *w, const char *setting)
     }
 }
 
-/* Does a rollout leave too few pods to serve? An embedded etcd needs a majority. */
+/* Does a rollout leave too few pods to serve? An embedded etcd needs a majority. A
+ * primary that restarts without a switchover is down however many pods remain. */
 static bool rollout_stops(struct ha_program program, const struct ha_workload *w)
 {
     const uint32_t n_stopped =
@@ -135,7 +136,8 @@ static bool rollout_stops(struct ha_program program, const struct ha_workload *w
         program.behaviour = "quorum";
     }
     return !w->is_on_delete && w->partition < w->replicas &&
-           (w->is_recreated || n_stopped + ha_program_needs(&program) > w->replicas);
+           (w->is_recreated || program.restarts ||
+            n_stopped + ha_program_needs(&program) > w->replicas);
 }
 
 /* The rollout already follows the size and the strategy that the patch sets. */

@@ -182,7 +182,7 @@ chain() {
     ask run chain.yaml
     is '.advice.steps[0] | .rule == "single-replica" and .advised and .survives == "zone" and
         (.title | startswith("run 2 replicas of 3 workloads"))'
-    is '[.advice.steps[] | select(.rule == "no-readiness-probe") | .title] == ["give 3 workloads a readiness probe"]'
+    is '[.advice.steps[] | select(.rule == "no-readiness-probe") | .title] == ["give 3 workloads a TCP readiness probe"]'
     is '.advice | .downtime_min_per_year.estimate < 11 and .start.downtime_min_per_year.estimate > 25'
     adds_up
     nines lint chain.yaml --fix --step single-replica:front+s3

@@ -92,3 +92,29 @@ warns() {
             --set "host.kubernetes=$version" --repeat 20
     done
 }
+
+@test "a patch warns that it restarts a primary, unless the operator switches over" {
+    host nodes a,b 3
+    for row in '1 restart' '0 switchover'; do
+        file app.yaml <<END
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata: {name: orders}
+spec:
+  instances: 2
+  primaryUpdateMethod: ${row#* }
+  storage: {size: 1Gi}
+END
+        warns "${row% *}" -f "$t/nodes.yaml"
+    done
+}
+
+@test "the first screen names a PDB that misses the pods beside it" {
+    etcd 3 '' | file app.yaml
+    pdb store
+    ends 0 "$t/app.yaml" -f "$t/pdb.yaml"
+    says "No effect: the PDB store, which selects no pod"
+    sed -i 's/namespace: data/namespace: other/' "$t/pdb.yaml"
+    ends 0 "$t/app.yaml" -f "$t/pdb.yaml"
+    refute says "selects no pod"
+}
