@@ -74,6 +74,7 @@ void ha_advice_begin(struct ha_advice *a, struct ha_runner runner,
     runner.study.max_time_s /=
         2 * most; /* for each simulation: see ha_waypoint_answer */
     a->waypoints.runner = runner;
+    a->waypoints.required = wishes.path.survive;
     a->waypoints.rules = wishes.rules;
     a->waypoints.config = wishes.config;
 }

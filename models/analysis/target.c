@@ -241,8 +241,14 @@ static void note_storage(struct ha_target *target)
                  "StorageClass to the input",
                  class->name, disk, where);
         } else if (ha_class_is_assumed(host, class)) {
-            NOTE(ha_assumed(HA_MINOR, "%s is a zonal SSD", class->name),
-                 "storage class \"%s\" is taken as a zonal SSD", class->name);
+            const char *disk = ha_storage_is_zonal(class->provisioner)
+                                   ? "a zonal SSD"
+                                   : "network storage";
+            struct ha_note_tag tag =
+                ha_assumed(HA_MINOR, "%s is %s", class->name, disk);
+
+            tag.bears_on_pass = true;
+            NOTE(tag, "storage class \"%s\" is taken as %s", class->name, disk);
         }
         bool is_used = false;
 
@@ -387,6 +393,19 @@ int ha_target_complete(struct ha_target *target, struct sim_err *err)
         ha_target_release(target);
     }
     return rc;
+}
+
+void ha_request_add(struct ha_design_request *request, struct sim_arena *arena,
+                    const char *setting)
+{
+    const char **set = sim_arena_calloc(arena, request->n_sets + 1, sizeof(*set));
+
+    for (uint32_t i = 0; i < request->n_sets; i++) {
+        set[i] = request->set[i];
+    }
+    set[request->n_sets++] = setting;
+    request->set = set;
+    request->is_variant = true;
 }
 
 /* Copies the lists; their strings outlive the target. */

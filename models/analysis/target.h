@@ -67,6 +67,11 @@ struct ha_target_format {
 int ha_target_load(const struct ha_design_request *request, struct ha_target *target,
                    struct sim_err *err);
 
+/* Appends a setting in the form of --set, and marks the request as a variant. The list
+ * of settings is copied, so other copies of the request stay as they are. */
+void ha_request_add(struct ha_design_request *request, struct sim_arena *arena,
+                    const char *setting);
+
 /* The two steps of ha_target_load. The first one gives a design its name, cost and
  * fingerprint. The second one adds the model and the rest, and takes twice as long. On
  * error nothing is left to release. */

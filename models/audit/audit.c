@@ -31,31 +31,6 @@ static void refuse(struct ha_audit *a, struct ha_audit_row *row,
 
 /* ---- the design of a row ---- */
 
-struct ha_shape *ha_audit_shape_of(struct ha_audit *a, struct ha_audit_row *row,
-                                   const struct ha_design_request *request,
-                                   const struct ha_lint *lint, bool is_other_reading)
-{
-    const uint64_t parts[] = {a->host_key, ha_shape_of(lint), row->own};
-    const uint64_t own = ha_fingerprint_bytes(parts, sizeof(parts));
-    const struct ha_slo *slo = &row->demand.slo;
-    const double number[] = {is_other_reading, slo->is_asked, slo->target,
-                             slo->window_s, row->demand.survive.loss};
-    const uint64_t key =
-        ha_fingerprint_numbers(own, sizeof(number) / sizeof(number[0]), number);
-    const uint32_t i = ha_intern(&a->keys, &key, sizeof(key));
-
-    if (i == a->n_shapes) {
-        a->shape[a->n_shapes++] = sim_arena_alloc(&a->arena, sizeof(struct ha_shape));
-        *a->shape[i] = (struct ha_shape){.key = key,
-                                         .variant = ha_variant_of(request),
-                                         .slo = *slo,
-                                         .first = row,
-                                         .is_other_reading = is_other_reading};
-        a->shape[i]->variant.name = row->name;
-    }
-    return a->shape[i];
-}
-
 const char *ha_audit_setting(struct ha_audit *a, const char *setting,
                              const struct ha_yaml *workload)
 {
@@ -227,9 +202,15 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
 {
     const struct ha_lint *lint = &at->lint;
     const struct ha_design *design = lint->design;
-    const struct ha_case c = {
+    struct ha_case c = {
         .own.target = at->variant.target, .lint = lint, .space = row->space};
 
+    if (ha_lint_unreachable(lint) == NULL) {
+        row->is_unplaced = ha_lint_is_unplaced(lint);
+        row->shape = ha_audit_shape_of(a, row, &row->request, lint, false);
+        c.own.drilled = &row->shape->busy;
+        c.required = row->demand.survive;
+    }
     row->input = ha_input_evidence_of(&a->arena, &c);
     read_workloads(a, row, lint);
     for (uint32_t i = 0; i < lint->n; i++) {
@@ -242,8 +223,6 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
         refuse_unreachable(a, row, ha_lint_unreachable(lint));
         return;
     }
-    row->is_unplaced = ha_lint_is_unplaced(lint);
-    row->shape = ha_audit_shape_of(a, row, &row->request, lint, false);
     row->warnings = warnings_of(a, design);
     ha_audit_read_doubts(a, row, lint);
     if (design->reading != NULL && design->reading->unread != NULL) {

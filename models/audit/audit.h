@@ -76,7 +76,8 @@ struct ha_shape {
     struct ha_cell cell; /* of its downtime */
     /* Shares of the placements in which a loss stops the service. */
     struct sim_estimate zone_frac, node_frac;
-    bool survives_drain; /* played only if a service must tolerate that failure */
+    bool survives_drain;    /* played only if a service must tolerate that failure */
+    struct ha_drilled busy; /* its drills on partly full nodes */
     bool is_top, has_steps;
     bool is_spared; /* another revision has it too, so it needs no figures */
     uint32_t n_steps;

@@ -343,3 +343,28 @@ uint64_t ha_shape_of_host(const struct ha_cluster *c)
     }
     return h.hash;
 }
+
+struct ha_shape *ha_audit_shape_of(struct ha_audit *a, struct ha_audit_row *row,
+                                   const struct ha_design_request *request,
+                                   const struct ha_lint *lint, bool is_other_reading)
+{
+    const uint64_t parts[] = {a->host_key, ha_shape_of(lint), row->own};
+    const uint64_t own = ha_fingerprint_bytes(parts, sizeof(parts));
+    const struct ha_slo *slo = &row->demand.slo;
+    const double number[] = {is_other_reading, slo->is_asked, slo->target,
+                             slo->window_s, row->demand.survive.loss};
+    const uint64_t key =
+        ha_fingerprint_numbers(own, sizeof(number) / sizeof(number[0]), number);
+    const uint32_t i = ha_intern(&a->keys, &key, sizeof(key));
+
+    if (i == a->n_shapes) {
+        a->shape[a->n_shapes++] = sim_arena_alloc(&a->arena, sizeof(struct ha_shape));
+        *a->shape[i] = (struct ha_shape){.key = key,
+                                         .variant = ha_variant_of(request),
+                                         .slo = *slo,
+                                         .first = row,
+                                         .is_other_reading = is_other_reading};
+        a->shape[i]->variant.name = row->name;
+    }
+    return a->shape[i];
+}

@@ -65,9 +65,10 @@ int ha_host_class_of_claim(struct sim_arena *arena, struct ha_host *host,
     int code;
 
     for (uint32_t i = 0; i < host->n_classes; i++) {
-        const struct ha_storage_class *class = &host->storage_class[i];
+        struct ha_storage_class *class = &host->storage_class[i];
 
         if (name[0] == '\0' ? class->is_default : strcmp(class->name, name) == 0) {
+            class->is_named |= name[0] != '\0';
             *out = class->name;
             return 0;
         }

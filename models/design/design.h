@@ -123,6 +123,7 @@ struct ha_storage_class {
     const struct ha_yaml *overrides; /* catalogue entries of these volumes, or NULL */
     bool is_default;
     bool is_guessed;   /* unknown driver: taken as that of the provider */
+    bool is_named;     /* a claim asks for it by its name */
     bool is_vouched;   /* the host file says what kind of volumes these are */
     bool is_immediate; /* volumeBindingMode Immediate instead of WaitForFirstConsumer */
     const struct ha_yaml *object; /* the v1 StorageClass */

@@ -34,8 +34,9 @@ enum ha_note_weight { HA_DECISIVE, HA_MAJOR, HA_MINOR };
 struct ha_note_tag {
     enum ha_note_kind kind;
     enum ha_note_weight weight;
-    char brief[72];         /* "empty nodes", after "Assumptions"; "": only under -v */
-    bool has_name;          /* the brief begins with a name, which keeps its case */
+    char brief[72];     /* "empty nodes", after "Assumptions"; "": only under -v */
+    bool has_name;      /* the brief begins with a name, which keeps its case */
+    bool bears_on_pass; /* a minor one that is shown if a failure must be tolerated */
     bool is_unread_cluster; /* no requirement is met: readers/unread_cluster.c */
 };
 

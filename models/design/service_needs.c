@@ -81,7 +81,7 @@ int ha_service_check_asked(const struct ha_design *design, const char *asked,
 }
 
 const struct ha_workload *ha_service_doubted_storage(const struct ha_design *design,
-                                                     uint32_t service)
+                                                     uint32_t service, unsigned mild)
 {
     const struct ha_workload *worst = NULL;
 
@@ -89,6 +89,7 @@ const struct ha_workload *ha_service_doubted_storage(const struct ha_design *des
         const struct ha_workload *w = design->workload[i];
 
         if (w->storage_doubt > (worst != NULL ? worst->storage_doubt : HA_DOUBT_NONE) &&
+            (w->storage_doubt >= HA_DOUBT_UNKNOWN || (w->storage_doubt & mild) != 0) &&
             (w->replicas > 1 || w->has_peers ||
              ha_program_has_copies(ha_main_program(design, w))) &&
             ha_service_needs(design, service, w)) {

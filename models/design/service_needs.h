@@ -27,8 +27,9 @@ int ha_service_check_asked(const struct ha_design *design, const char *asked,
 
 /* Returns a workload that the service needs, and whose pods would replace each other
  * but may lose their volumes together. Of several, it is the one with the gravest
- * doubt. Returns NULL if there is none. */
+ * doubt. Returns NULL if there is none. A doubt that is milder than HA_DOUBT_UNKNOWN
+ * counts only if it shares a bit with `mild`. */
 const struct ha_workload *ha_service_doubted_storage(const struct ha_design *design,
-                                                     uint32_t service);
+                                                     uint32_t service, unsigned mild);
 
 #endif

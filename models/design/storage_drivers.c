@@ -6,7 +6,7 @@
  * two is known. Any other driver may keep all volumes on one machine.
  *
  * Leaves out: where the copies of a replicated volume lie. They are taken to be on
- * different nodes and in different zones.
+ * different nodes, and except for Ceph's also in different zones.
  */
 #include "models/design/storage_drivers.h"
 
@@ -28,6 +28,9 @@ static const struct ha_driver drivers[] = {
 
 const struct ha_storage_words ha_storage_words[] = {
     [HA_DOUBT_ONE_ZONE] = {"zone-redundant storage", "storage in one zone"},
+    [HA_DOUBT_TWO_COPIES] = {"storage that tolerates a node failure during a drain",
+                             "storage with only two copies"},
+    [HA_DOUBT_TWO_IN_ZONE] = {"redundant storage", "two copies in one zone"},
     [HA_DOUBT_UNKNOWN] = {"redundant storage", "a single storage server"},
     [HA_DOUBT_SHARE_POD] = {"a redundant share", "a share that one node exports"},
     [HA_DOUBT_ONE_COPY] = {"separate nodes, with one copy each", "one storage node"},

@@ -74,8 +74,10 @@ enum ha_volume_surge {
 
 /* Why one failure may take the volumes of several pods. Graver doubts come later. */
 enum ha_storage_doubt {
-    HA_DOUBT_NONE,      /* they are redundant, or bound to their pod's node or zone */
-    HA_DOUBT_ONE_ZONE,  /* they are redundant only within one zone */
+    HA_DOUBT_NONE,       /* they are redundant, or bound to their pod's node or zone */
+    HA_DOUBT_ONE_ZONE,   /* they are redundant only within one zone */
+    HA_DOUBT_TWO_COPIES, /* two nodes hold all copies of a volume */
+    HA_DOUBT_TWO_IN_ZONE = HA_DOUBT_ONE_ZONE | HA_DOUBT_TWO_COPIES,
     HA_DOUBT_UNKNOWN,   /* the input does not show what stands behind the driver */
     HA_DOUBT_SHARE_POD, /* one pod exports the volume to the others */
     HA_DOUBT_ONE_COPY,  /* each has one copy, which may be on any node */

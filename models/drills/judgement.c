@@ -7,6 +7,11 @@
  * under both readings. It is missed if it fails under the first, and is not known to
  * hold under the second. Otherwise it is undecided. A file that could not be read may
  * hold anything, so it leaves the cautious reading unknown.
+ *
+ * Nodes whose load is unknown are taken as empty, where the scheduler's preference
+ * spreads pods far better than on real ones. So if no hard rule spreads them, a
+ * required failure is drilled again on partly full nodes. An outage there shows that
+ * the pass was luck.
  */
 #include "models/drills/judgement.h"
 
@@ -190,6 +195,11 @@ struct ha_judgement ha_judge(const struct ha_requirements *demand,
 /* ---- what the input shows ---- */
 
 #define NODE_LUCK "no hard rule spreads %s evenly over the nodes"
+#define ZONE_LUCK "no hard rule spreads %s evenly over the zones"
+#define IF_BUSY   ", which matters on partly full nodes"
+/* This load is a judgement. The nodes then differ widely (scheduler/other_pods.c), but
+ * even two zones have headroom for the loss of one. */
+#define BUSY_NODES "host.usage=40%"
 
 const struct ha_workload *ha_lucky_workload(const struct ha_lint *lint,
                                             enum ha_survives failure)
@@ -197,7 +207,11 @@ const struct ha_workload *ha_lucky_workload(const struct ha_lint *lint,
     if (failure == HA_SURVIVES_NONE) {
         return NULL;
     }
-    return (failure == HA_SURVIVES_NODE ? lint->lucky_node : lint->lucky)[lint->judged];
+    const bool is_node = failure == HA_SURVIVES_NODE;
+    const struct ha_workload *w =
+        (is_node ? lint->lucky_node : lint->lucky)[lint->judged];
+
+    return w != NULL ? w : (is_node ? lint->loose_node : lint->loose)[lint->judged];
 }
 
 /* Running Pods show where the volumes are, so a safe placement is no longer luck. Their
@@ -206,8 +220,8 @@ static struct ha_objection find_luck(struct sim_arena *arena,
                                      const struct ha_lint *lint,
                                      const struct ha_today *pods)
 {
-    const struct ha_workload *on_nodes = ha_lucky_workload(lint, HA_SURVIVES_NODE);
-    const struct ha_workload *in_zones = ha_lucky_workload(lint, HA_SURVIVES_ZONE);
+    const struct ha_workload *on_nodes = lint->lucky_node[lint->judged];
+    const struct ha_workload *in_zones = lint->lucky[lint->judged];
 
     if (on_nodes != NULL && (!pods->is_complete || pods->nodes.n > 0)) {
         return (struct ha_objection){
@@ -216,11 +230,67 @@ static struct ha_objection find_luck(struct sim_arena *arena,
     if (in_zones != NULL &&
         (!pods->is_complete || pods->zones.n > 0 || ha_lint_assumes_nodes(lint))) {
         return (struct ha_objection){
-            HA_SURVIVES_ZONE,
-            sim_arena_printf(arena, "no hard rule spreads %s evenly over the zones",
-                             in_zones->title)};
+            HA_SURVIVES_ZONE, sim_arena_printf(arena, ZONE_LUCK, in_zones->title)};
     }
     return (struct ha_objection){HA_SURVIVES_NONE, NULL};
+}
+
+/* The user has not written this design, so its faults are not printed. */
+static bool load_quietly(const struct ha_design_request *request, struct ha_target *out)
+{
+    ha_fault_listener *listener = ha_fault_listen(NULL);
+    struct sim_err ignored;
+    const int rc = ha_target_load(request, out, &ignored);
+
+    ha_fault_listen(listener);
+    return rc == 0;
+}
+
+/* Does this loss take the service down on partly full nodes? If the pods do not even
+ * fit beside that load, the real nodes cannot have it. */
+static bool fails_when_busy(struct sim_arena *arena, const struct ha_case *c,
+                            enum ha_loss_kind kind)
+{
+    struct ha_drilled fresh = {.knows_zones = false};
+    struct ha_drilled *known = c->own.drilled != NULL ? c->own.drilled : &fresh;
+    struct ha_design_request request = c->own.target->request;
+    struct ha_survival_request drills = ha_survival_default(kind);
+    struct ha_target busy;
+
+    ha_request_add(&request, arena, BUSY_NODES);
+    request.may_not_fit = false;
+    drills.ends_at_down = drills.skips_outside = true;
+    drills.stop = c->stop;
+    if ((known->busy_known & kind) == 0 && load_quietly(&request, &busy)) {
+        known->busy_down |=
+            ha_placements_down(&busy, c->service, drills) > 0 ? kind : 0;
+        ha_target_release(&busy);
+    }
+    known->busy_known |= kind;
+    return (known->busy_down & kind) != 0;
+}
+
+/* Adds the luck that only the drills on partly full nodes show. */
+static void find_busy_luck(struct sim_arena *arena, const struct ha_case *c,
+                           const struct ha_lint *lint, struct ha_input_evidence *e)
+{
+    const bool is_zone = c->required.loss >= HA_SURVIVES_ZONE;
+    const enum ha_survives failure = is_zone ? HA_SURVIVES_ZONE : c->required.loss;
+    const struct ha_workload *w =
+        (is_zone ? lint->loose : lint->loose_node)[lint->judged];
+
+    if (w != NULL && failure > HA_SURVIVES_NONE &&
+        ha_assured(failure, e->luck) == failure &&
+        fails_when_busy(arena, c, is_zone ? HA_LOSE_ZONES : HA_LOSE_NODE)) {
+        e->luck.failure = failure;
+        e->luck.why = sim_arena_printf(
+            arena, is_zone ? ZONE_LUCK IF_BUSY : NODE_LUCK IF_BUSY, w->title);
+    }
+    w = lint->loose_drain[lint->judged];
+    if (w != NULL && c->required.has_drain && e->drain_luck == NULL &&
+        fails_when_busy(arena, c, HA_LOSE_NODE_IN_DRAIN)) {
+        e->drain_luck = sim_arena_printf(arena, NODE_LUCK IF_BUSY, w->title);
+    }
 }
 
 /* Appends the sentence on one workload, if it needs a larger minimum. */
@@ -338,6 +408,7 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
             e.drain_luck = sim_arena_printf(arena, NODE_LUCK,
                                             lint->lucky_drain[lint->judged]->title);
         }
+        find_busy_luck(arena, c, lint, &e);
     }
     if (e.pods.why != NULL) {
         e.today.failure =
@@ -356,17 +427,10 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
 void ha_request_read_otherwise(struct ha_design_request *request,
                                struct sim_arena *arena, const struct ha_design *design)
 {
-    const char **set =
-        sim_arena_calloc(arena, request->n_sets + design->n_guesses + 1, sizeof(*set));
-
-    for (uint32_t i = 0; i < request->n_sets; i++) {
-        set[i] = request->set[i];
-    }
-    request->set = set;
     for (uint32_t i = 0; i < design->n_guesses; i++) {
         if (design->guess[i].other != NULL) {
-            set[request->n_sets++] = sim_arena_strdup(arena, design->guess[i].other);
-            request->is_variant = true;
+            ha_request_add(request, arena,
+                           sim_arena_strdup(arena, design->guess[i].other));
         }
     }
     /* Other dependencies could lead to the choice of another service. */
@@ -386,7 +450,6 @@ static struct ha_outcome drill(const struct ha_case *c, struct ha_case_reading r
                                known->survives_drain};
 }
 
-/* The user has not written the cautious reading, so its faults are not printed. */
 static struct ha_outcome load_and_drill(struct sim_arena *arena,
                                         const struct ha_case *c,
                                         struct ha_tolerance needed)
@@ -394,18 +457,14 @@ static struct ha_outcome load_and_drill(struct sim_arena *arena,
     struct ha_design_request request = c->own.target->request;
     struct ha_target *other = sim_alloc(1, sizeof(*other));
     struct ha_outcome outcome = {.slo = c->cautious.slo};
-    ha_fault_listener *listener = ha_fault_listen(NULL);
-    struct sim_err ignored;
 
     ha_request_read_otherwise(&request, arena, &c->own.target->design);
-    if (needed.loss > HA_SURVIVES_NONE &&
-        ha_target_load(&request, other, &ignored) == 0) {
+    if (needed.loss > HA_SURVIVES_NONE && load_quietly(&request, other)) {
         outcome =
             drill(c, (struct ha_case_reading){other, c->cautious.drilled, outcome.slo},
                   needed);
         ha_target_release(other);
     }
-    ha_fault_listen(listener);
     sim_free(other);
     return outcome;
 }
@@ -415,9 +474,13 @@ struct ha_judgement ha_judge_design(struct sim_arena *arena,
                                     const struct ha_case *c)
 {
     const struct ha_target *target = c->own.target;
+    struct ha_case asked = *c;
+
+    asked.required = demand->survive;
+
     struct ha_evidence e = {
         .own = drill(c, c->own, demand->survive),
-        .input = ha_input_evidence_of(arena, c),
+        .input = ha_input_evidence_of(arena, &asked),
         .lacks_recovery = !ha_recovery_meets(&target->recovery, &demand->recovery)};
 
     if (target->design.n_guesses == 0) {

@@ -86,6 +86,9 @@ struct ha_case {
     const char *service;
     /* The namespace of a virtual cluster that is known to be running, or NULL. */
     const char *space;
+    /* For ha_input_evidence_of: the failures that are also drilled on partly full
+     * nodes, if the load is unknown and no hard rule spreads the pods. */
+    struct ha_tolerance required;
     const volatile sig_atomic_t *stop;
 };
 
@@ -124,7 +127,7 @@ struct ha_objection {
     const char *why;
 };
 
-/* What the input shows without a simulation or a drill. */
+/* What the input shows beside its simulation and its usual drills. */
 struct ha_input_evidence {
     bool is_unreachable;
     bool is_unread;
@@ -185,8 +188,8 @@ const char *ha_scale_in_warning(const struct ha_input_evidence *input,
  * example, an objection about zones lowers HA_SURVIVES_ZONE to HA_SURVIVES_NODE. */
 enum ha_survives ha_assured(enum ha_survives drilled, struct ha_objection objection);
 
-/* Returns a workload that tolerates this failure only if its pods happen to be placed
- * well, or NULL if there is none. */
+/* Returns the workload behind the evidence's `luck`, whose failure is given; or NULL
+ * for HA_SURVIVES_NONE. */
 const struct ha_workload *ha_lucky_workload(const struct ha_lint *lint,
                                             enum ha_survives failure);
 

@@ -40,6 +40,10 @@
 static const struct ha_extra storage = {
     .name = "storage", .layout = {.is_known = true, .n_members = 1, .n_needed = 1}};
 
+/* Each of these doubts about storage concerns only one kind of loss. */
+static const unsigned mild_doubt[] = {
+    [HA_LOSE_NODE_IN_DRAIN] = HA_DOUBT_TWO_COPIES, [HA_LOSE_ZONES] = HA_DOUBT_ONE_ZONE};
+
 /* These have no layout, because they are nodes of the host. */
 static const struct ha_extra host_api = {
     .layout.words = "the host cluster's API, which fails with its control plane nodes"};
@@ -130,13 +134,9 @@ const struct ha_extra *ha_outside_fault(const struct ha_target *target,
         return &entrance;
     }
     if (strcmp(ha_yaml_text_at(design->host_values, "nfsServer"), "single") == 0 &&
-        is_lost(design, &storage.layout, kind, zones)) {
-        const struct ha_workload *w = ha_service_doubted_storage(design, service);
-
-        if (w != NULL &&
-            (kind == HA_LOSE_ZONES || w->storage_doubt != HA_DOUBT_ONE_ZONE)) {
-            return &storage;
-        }
+        is_lost(design, &storage.layout, kind, zones) &&
+        ha_service_doubted_storage(design, service, mild_doubt[kind]) != NULL) {
+        return &storage;
     }
     for (uint32_t i = 0; i < design->n_extras; i++) {
         /* No drain takes a machine of a managed database. */
@@ -213,7 +213,7 @@ const char *ha_outside_fault_words(struct sim_arena *arena,
     }
     if (system == &storage) {
         const struct ha_workload *w =
-            ha_service_doubted_storage(&target->design, service);
+            ha_service_doubted_storage(&target->design, service, mild_doubt[kind]);
 
         return sim_arena_printf(arena, "it depends on %s",
                                 ha_storage_words[w->storage_doubt].cautious);

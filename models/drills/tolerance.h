@@ -39,6 +39,9 @@ struct ha_drilled {
     bool survives_drain;
     /* The outage risks that ha_outage_risk has found, by enum ha_loss_kind. */
     struct sim_estimate risk[HA_LOSE_ZONES + 1];
+    /* The kinds of losses, as bits, that were drilled on partly full nodes, and those
+     * of them that took the service down. */
+    unsigned busy_known, busy_down;
     /* If true, the drills try only a few placements, so a pass is no verdict. */
     bool is_glance;
 };

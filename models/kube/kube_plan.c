@@ -196,11 +196,12 @@ static uint32_t count_awake(const struct ha_kube_plan *plan)
     return count;
 }
 
-/* A verdict rests on a hundred placements, so chance decides whether a rare one is among
- * them. That chance must not depend on how the user lists the zones. So a drill gives
- * each zone a turn, by its size and then by its name, and spare machines come after all
- * zones. If the sizes differ, the nodes' random streams are also named after the turns,
- * so that zones of 1, 2 and 2 nodes get the same draws as zones of 2, 2 and 1. */
+/* A verdict rests on a hundred placements, so chance decides whether a rare one is
+ * among them. That chance must not depend on how the user lists the zones. So a drill
+ * gives each zone a turn, by its size and then by its name, and spare machines come
+ * after all zones. If the sizes differ, the nodes' random streams are also named after
+ * the turns, so that zones of 1, 2 and 2 nodes get the same draws as zones of 2, 2 and
+ * 1. */
 static void plan_turns(struct ha_kube_plan *plan, struct sim_arena *arena,
                        struct ha_infra_spec *out)
 {

@@ -129,6 +129,10 @@ struct ha_lint {
     const struct ha_workload *lucky_node[HA_MOST_SERVICES];
     /* And for a node failure during a drain, which takes two nodes. */
     const struct ha_workload *lucky_drain[HA_MOST_SERVICES];
+    /* Likewise for any workload, also without volumes, if the nodes' load is unknown.
+     * Drills on partly full nodes decide whether these need luck (judgement.c). */
+    const struct ha_workload *loose[HA_MOST_SERVICES], *loose_node[HA_MOST_SERVICES];
+    const struct ha_workload *loose_drain[HA_MOST_SERVICES];
     /* By workload: the minimum that its autoscaler needs, so that the pods still
      * tolerate this failure after a scale-in; or 0 (scale_in.c). */
     struct {
@@ -175,7 +179,7 @@ int ha_lint_check_ids(const char *rules, struct sim_err *err);
 
 /* ---- for the rules ---- */
 
-/* Fills lint->lucky, lucky_node and lucky_drain, whichever rules are chosen. */
+/* Fills the lists of lucky and loose workloads, whichever rules are chosen. */
 void ha_lint_find_luck(struct ha_lint *lint);
 
 /* Likewise fills lint->safe_minimum. */

@@ -12,6 +12,9 @@
  * This file takes the worst placement that the hard rules allow (worst_placement.c),
  * and asks the gates which services it takes down. No luck is needed if the volumes
  * exist, because their places are then known.
+ *
+ * The other pods need luck only where the nodes differ in their load. If that load is
+ * unknown, the same question finds the "loose" workloads, which need further drills.
  */
 #include "models/design/workload_pods.h"
 #include "models/lint/worst_placement.h"
@@ -27,13 +30,13 @@ static bool has_all_volumes(const struct ha_workload *w)
     return n == w->replicas;
 }
 
-/* Returns the most pods that one node or zone may hold for good; 0 if no luck is
- * involved. */
+/* Returns the most pods that one node or zone may hold; 0 if no luck is involved.
+ * With `for_good`, only pods count that a new volume would keep there. */
 static uint32_t count_exposed(struct ha_lint *lint, const struct ha_workload *w,
-                              bool is_node)
+                              bool is_node, bool for_good)
 {
-    if (!w->has_volume || has_all_volumes(w) ||
-        (is_node && !ha_has_local_volume(&lint->design->host, w))) {
+    if (for_good && (!w->has_volume || has_all_volumes(w) ||
+                     (is_node && !ha_has_local_volume(&lint->design->host, w)))) {
         return 0;
     }
     const struct ha_lint_pods pods = ha_lint_look_at(lint, w);
@@ -58,7 +61,7 @@ static uint32_t find_down(const struct ha_design *design, const struct ha_gates 
 
 /* Fills `lucky` for the loss of `n_lost` nodes or zones. */
 static void find_luck(struct ha_lint *lint, bool is_node, uint32_t n_lost,
-                      const struct ha_workload **lucky)
+                      bool for_good, const struct ha_workload **lucky)
 {
     const struct ha_design *design = lint->design;
     const struct ha_gates *gates = NULL;
@@ -66,7 +69,8 @@ static void find_luck(struct ha_lint *lint, bool is_node, uint32_t n_lost,
     struct sim_err ignored;
 
     for (uint32_t w = 0; w < design->n_workloads; w++) {
-        exposed[w] = n_lost * count_exposed(lint, design->workload[w], is_node);
+        exposed[w] =
+            n_lost * count_exposed(lint, design->workload[w], is_node, for_good);
         if (exposed[w] == 0) {
             continue;
         }
@@ -87,7 +91,14 @@ static void find_luck(struct ha_lint *lint, bool is_node, uint32_t n_lost,
 
 void ha_lint_find_luck(struct ha_lint *lint)
 {
-    find_luck(lint, false, 1, lint->lucky);
-    find_luck(lint, true, 1, lint->lucky_node);
-    find_luck(lint, true, 2, lint->lucky_drain);
+    const struct ha_host *host = &lint->design->host;
+
+    find_luck(lint, false, 1, true, lint->lucky);
+    find_luck(lint, true, 1, true, lint->lucky_node);
+    find_luck(lint, true, 2, true, lint->lucky_drain);
+    if (!host->has_usage && host->n_tenants < 2) {
+        find_luck(lint, false, 1, false, lint->loose);
+        find_luck(lint, true, 1, false, lint->loose_node);
+        find_luck(lint, true, 2, false, lint->loose_drain);
+    }
 }

@@ -22,7 +22,7 @@ static void note_unread(struct ha_layers *l)
         " Namespace Secret ConfigMap ServiceAccount Role RoleBinding ClusterRole "
         "ClusterRoleBinding Service Ingress HelmRepository OCIRepository Cluster "
         "PodDisruptionBudget PriorityClass PersistentVolume PersistentVolumeClaim "
-        "TenantControlPlane ";
+        "TenantControlPlane CephBlockPool CephFilesystem ";
     const char *kinds = "";
 
     for (uint32_t i = 0; i < l->manifests->n && strlen(kinds) < 80; i++) {

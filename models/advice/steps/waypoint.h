@@ -51,6 +51,7 @@ struct ha_waypoints {
     struct ha_runner runner;
     /* The command's budget. It applies if the runner's policy points to it. */
     struct ha_event_budget budget;
+    struct ha_tolerance required; /* The failures that the user asks to tolerate. */
     const char *rules; /* Selects the lint rules to check, as in ha_lint_run. */
     /* The file that lists accepted findings. If this is NULL, the file HA_LINT_CONFIG
      * is used, provided that it exists. */

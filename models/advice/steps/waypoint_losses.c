@@ -99,7 +99,12 @@ struct ha_case ha_waypoint_case(struct ha_waypoint *w)
 
 struct ha_input_evidence ha_waypoint_evidence(const struct ha_waypoint *w)
 {
-    const struct ha_case c = {.own.target = w->variant.target, .lint = &w->lint};
+    const struct ha_case c = {
+        .own = {w->variant.target, &w->twin->drilled, HA_SLO_OPEN},
+        .lint = &w->lint,
+        .service = w->owner->runner.service,
+        .required = w->owner->required,
+        .stop = w->owner->runner.study.stop};
 
     return ha_input_evidence_of(&w->owner->arena, &c);
 }
@@ -140,7 +145,7 @@ bool ha_waypoint_suffices(struct ha_waypoints *all, struct ha_waypoint *w,
 /* ---- comparing two designs ---- */
 
 /* Does the design tolerate this failure under both readings, and without luck? Luck is
- * read from the rules, so it is asked before any drill. */
+ * mostly read from the rules, so it is asked first. */
 static bool assures(struct ha_waypoints *all, struct ha_waypoint *w,
                     struct ha_tolerance failure, bool is_glance)
 {

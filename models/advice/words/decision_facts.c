@@ -286,6 +286,21 @@ const char *ha_range_words(struct sim_arena *arena, const struct ha_summary *s,
                             range.beside != NULL ? range.beside : "");
 }
 
+/* A screen leaves minor assumptions to its details, unless a pass rests on them. */
+static struct ha_notes shown_notes(struct sim_arena *arena, const struct ha_decision *d)
+{
+    const struct ha_notes notes = d->summary->asked->row->finding.target->notes;
+    struct ha_note *all = sim_arena_calloc(arena, notes.n + 1, sizeof(*all));
+
+    for (uint32_t i = 0; i < notes.n; i++) {
+        all[i] = notes.note[i];
+        if (all[i].tag.bears_on_pass && d->demand.survive.loss > HA_SURVIVES_NONE) {
+            all[i].tag.weight = HA_MAJOR;
+        }
+    }
+    return (struct ha_notes){notes.n, all};
+}
+
 /* A screen says what the costs cover only where they could mislead a comparison. */
 static void add_assumptions(struct list *f, const struct ha_decision *d)
 {
@@ -293,12 +308,11 @@ static void add_assumptions(struct list *f, const struct ha_decision *d)
     const bool may_mislead =
         d->prices_hosts ||
         (d->n_compared > 1 && s->recommended->row->finding.target->cost.has_free_pods);
-    const struct ha_notes notes = s->asked->row->finding.target->notes;
     const char *range = ha_range_words(
         f->arena, s,
         (f->wishes.occasion == HA_FOR_GATE ? s->current : s->recommended)->row);
     const char *rest = ha_join(f->arena, range, s->cost_basis);
-    const char *brief = ha_notes_brief(f->arena, notes);
+    const char *brief = ha_notes_brief(f->arena, shown_notes(f->arena, d));
     const char *text = ha_join(f->arena, brief, may_mislead ? rest : range);
     const struct ha_store *store =
         s->current->row->finding.target->design.vcluster.store;

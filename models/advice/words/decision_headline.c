@@ -99,7 +99,7 @@ static const char *no_step_words(const struct ha_decision *d, struct ha_summary 
     }
     if (s->recommended->row->is_lucky) {
         return TEXT(
-            "check that %s's volumes are spread over the %ss",
+            "check that %s's pods are spread over the %ss",
             ha_short(ha_waypoint_luck(s->recommended->row->waypoint)->title, 40).s,
             ha_survives_key(s->recommended->row->tolerates + 1));
     }

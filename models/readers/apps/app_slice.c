@@ -24,7 +24,8 @@
 #define NAMED_KINDS "ConfigMap|Secret|PersistentVolumeClaim|PersistentVolume"
 #define SHARED_KINDS                                                                   \
     "Product|PriorityClass|IngressClass|GatewayClass|Namespace|BGPAdvertisement|"      \
-    "L2Advertisement|MutatingWebhookConfiguration|ValidatingWebhookConfiguration"
+    "L2Advertisement|MutatingWebhookConfiguration|ValidatingWebhookConfiguration|"     \
+    "CephBlockPool|CephFilesystem"
 /* Those of the namespace are taken. */
 #define NEAR_KINDS "BackendConfig|Gateway|KafkaTopic|LimitRange"
 #define NAMING_KEYS                                                                    \

@@ -8,19 +8,6 @@
 
 #define MOST_COUNT 5000
 
-void ha_request_add(struct ha_design_request *request, struct sim_arena *arena,
-                    const char *setting)
-{
-    const char **set = sim_arena_calloc(arena, request->n_sets + 1, sizeof(*set));
-
-    for (uint32_t i = 0; i < request->n_sets; i++) {
-        set[i] = request->set[i];
-    }
-    set[request->n_sets++] = setting;
-    request->set = set;
-    request->is_variant = true;
-}
-
 int ha_check_count(const struct ha_design *base, const char *name, const char *value,
                    struct sim_err *err)
 {

@@ -3,7 +3,7 @@
 #ifndef HA_PARAMETER_KIND_H
 #define HA_PARAMETER_KIND_H
 
-#include "models/readers/load.h"
+#include "models/analysis/target.h"
 
 /* A request while parameters are set in it. */
 struct ha_change {
@@ -38,11 +38,6 @@ struct ha_parameter_kind {
     extern const struct ha_parameter_kind ha_vary_##name;
 #include "models/variants/parameters/parameters.def"
 #undef HA_PARAMETER
-
-/* Appends a setting in the form of --set, and marks the request as a variant. The list
- * of settings is copied, so other copies of the request stay as they are. */
-void ha_request_add(struct ha_design_request *request, struct sim_arena *arena,
-                    const char *setting);
 
 /* ha_request_add with a setting that is formatted as by printf. */
 #define HA_CHANGE_SET(change, ...)                                                     \

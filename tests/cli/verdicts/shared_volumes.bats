@@ -90,7 +90,7 @@ doubted() {
     for row in '0 b' '3 a'; do
         { web "$CLAIM" web "affinity: {$own}"; claim 'volumeName: pv'
             volume "$(at topology.kubernetes.io/zone "${row#* }")"; } | file app.yaml
-        ends "${row% *}" "$t/app.yaml" -f "$t/nodes.yaml" --survive node
+        ends "${row% *}" "$t/app.yaml" -f "$t/nodes.yaml" --survive node --set host.usage=0%
         ends 3 "$t/app.yaml" -f "$t/nodes.yaml" --survive zone
     done
 }
@@ -106,12 +106,22 @@ doubted() {
         audit "$t/app.yaml" -f "$t/nodes.yaml" --survive node "${quick[@]}"
 }
 
-@test "one pod exports a shared Longhorn volume, but a class that is only named is assumed" {
+@test "one pod exports a shared Longhorn volume, also if its class is only named" {
     { web "$CLAIM"; claim 'storageClassName: longhorn'; } | file app.yaml
-    ends 0 "$t/app.yaml" --survive node
+    doubted
     echo '--- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: longhorn},
         provisioner: driver.longhorn.io, parameters: {numberOfReplicas: "3"}}' >>"$t/app.yaml"
     doubted
     web 'csi: {driver: secrets-store.csi.k8s.io}' | file app.yaml
     ends 0 "$t/app.yaml" --survive node
+}
+
+@test "a file service whose class allows only one zone may fail with it" {
+    for row in '4 b' '0 a,b,c'; do
+        { web "$CLAIM"; claim 'storageClassName: files'; } | file app.yaml
+        echo "--- {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: files},
+            provisioner: efs.csi.aws.com, allowedTopologies: [{matchLabelExpressions:
+            [{key: topology.kubernetes.io/zone, values: [${row#* }]}]}]}" >>"$t/app.yaml"
+        ends "${row% *}" "$t/app.yaml" --survive zone
+    done
 }

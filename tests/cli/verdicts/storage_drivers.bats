@@ -25,7 +25,7 @@ nodes() {
 }
 
 @test "a quorum passes on storage that is redundant, or bound to its pod" {
-    for row in ebs.csi.aws.com efs.csi.aws.com rook-ceph.rbd.csi.ceph.com dobs.csi.digitalocean.com \
+    for row in ebs.csi.aws.com efs.csi.aws.com cinder.csi.openstack.org dobs.csi.digitalocean.com \
         'file.csi.azure.com skuName: Premium_ZRS' 'driver.longhorn.io numberOfReplicas: "3"' \
         'driver.longhorn.io numberOfReplicas: "1", dataLocality: strict-local' microk8s.io/hostpath; do
         read -r driver parameters <<<"$row"
@@ -51,6 +51,70 @@ nodes() {
     ends 0 "$t/app.yaml" --survive node
     ends 4 "$t/app.yaml" --survive zone
     ends 3 "$t/app.yaml" --survive zone --set host.nfsServer=single
+}
+
+@test "a spread vCluster passes on eight sound kinds of storage" {
+    values '{etcd: {embedded: {enabled: true}}}'
+    for driver in ebs.csi.aws.com ebs.csi.eks.amazonaws.com pd.csi.storage.gke.io disk.csi.azure.com \
+        csi.hetzner.cloud rancher.io/local-path openebs.io/local \
+        'driver.longhorn.io, parameters: {numberOfReplicas: "3"}'; do
+        file class.yaml <<<"{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks},
+            provisioner: $driver, volumeBindingMode: WaitForFirstConsumer}"
+        ends 0 "$t/values.yaml" -f "$t/class.yaml" --survive zone
+    done
+}
+
+@test "a name that reveals a storage server raises its doubt, and an unknown name is said" {
+    etcd 3 "$(rules kv zone)" | file app.yaml
+    name='StatefulSet/kv.spec.volumeClaimTemplates[0].spec.storageClassName'
+    ends 4 "$t/app.yaml" --survive node --set "$name=truenas-ssd"
+    ends 3 "$t/app.yaml" --survive node --set "$name=truenas-ssd,host.nfsServer=single"
+    ends 4 "$t/app.yaml" --survive zone --set "$name=ceph-rbd" --catalog on-prem
+    ends 0 "$t/app.yaml" --survive zone --set "$name=gold"
+    says "gold is a zonal SSD"
+}
+
+@test "leaving out the StorageClass of a well-known name never gives a pass" {
+    tests/laws/named_storage.py "$NINES" 1 5
+}
+
+@test "a known driver is doubted if its volumes may all lie in one zone" {
+    for row in 'rbd.csi.ceph.com|' 'kubernetes.io/cinder|availability: nova' 'kubernetes.io/gce-pd|zone: b' \
+        'diskplugin.csi.alibabacloud.com|zoneId: c'; do
+        class "${row%|*}" "${row#*|}"
+        ends 4 "$t/app.yaml" --survive zone
+    done
+    ends 0 "$t/app.yaml" --survive node
+    class vpc.block.csi.ibm.io 'zone: ""'
+    ends 0 "$t/app.yaml" --survive zone
+}
+
+@test "a class of Rook is judged by its own pool" {
+    for row in '4 fast 1 host' '4 fast 3 osd' '0 fast 2 host' '0 other 1 host'; do
+        read -r expected pool size domain <<<"$row"
+        class rook.rbd.csi.ceph.com 'pool: fast'
+        echo "--- {apiVersion: ceph.rook.io/v1, kind: CephBlockPool, metadata: {name: $pool, namespace: rook},
+            spec: {failureDomain: $domain, replicated: {size: $size}}}" >>"$t/app.yaml"
+        ends "$expected" "$t/app.yaml" --survive node
+        nines audit "$t/app.yaml" --survive node --years 0.1 --method crude
+        expect_code "$expected"
+    done
+}
+
+@test "two copies tolerate a zone outage, but a drain and a node failure can take both" {
+    class io.openebs.csi-mayastor 'repl: "2"'
+    ends 0 "$t/app.yaml" --survive zone
+    ends 4 "$t/app.yaml" --replicas 5 --survive drain
+    class io.openebs.csi-mayastor 'repl: "3"'
+    ends 0 "$t/app.yaml" --replicas 5 --survive drain
+}
+
+@test "a volume of Hetzner or Cinder waits for its zone" {
+    for driver in csi.hetzner.cloud cinder.csi.openstack.org; do
+        class $driver
+        answers 0 '.measures[0].median_s >= 7200' trace "$t/app.yaml" --replicas 1 \
+            --do zone-outage=kv-0 --for 2h --repeat 3 --set host.outOfService=true
+    done
 }
 
 @test "a volume that exists is judged by its own attributes" {
