@@ -88,8 +88,10 @@ static bool has_ended(void *context, int32_t n_tenants)
     const struct ending *e = context;
     const struct ha_capacity_request q =
         ha_capacity_scaled(e->request, (uint32_t)n_tenants);
-    const struct ha_fleet_order order = {
-        .seed = q.study->seed, .is_fresh = e->is_count, .reserve = e->reserve};
+    const struct ha_fleet_order order = {.seed = q.study->seed,
+                                         .is_fresh = e->is_count,
+                                         .shows_no_pods = true,
+                                         .reserve = e->reserve};
     struct ha_fleet fleet;
     struct sim_err err;
 
@@ -216,7 +218,9 @@ static int search_point(const struct grower *w, struct ha_capacity_request q,
 {
     struct ha_growth *g = w->g;
     struct ha_fleet fleet;
-    int rc = ha_capacity_place(&fleet, &q, q.study->seed, w->err);
+    const struct ha_fleet_order order = {
+        .seed = q.study->seed, .shows_no_pods = true, .reserve = HA_RESERVE_ZONE};
+    int rc = ha_capacity_place_as(&fleet, &q, order, w->err);
 
     if (rc != 0) {
         return rc;

@@ -377,9 +377,11 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
     const bool has_type =
         *ha_yaml_text_at(all->design->host_values, "whatIf.nodeType") != '\0';
 
-    for (uint32_t n = 0; n < host->n_nodes; n++) {
-        const uint32_t i = ha_pools_find(pools, &host->node[n]);
+    for (uint32_t n = 0, i = 0; n < host->n_nodes; n++) {
+        const uint32_t group = host->node[n].group; /* Its nodes are alike. */
+        const bool repeats = n > 0 && group != 0 && group == host->node[n - 1].group;
 
+        i = repeats ? i : ha_pools_find(pools, &host->node[n]);
         leader[n] = i < pools->n ? pools->pool[i].leader : i;
         use[i].n_nodes += n < f->n_nodes;
         if (n < f->n_nodes && !ha_node_is_dedicated(&host->node[n])) {
@@ -388,7 +390,8 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
             use[i].guessed_usd_month +=
                 host->node[n].is_price_estimate ? host->node[n].price_usd_month : 0;
         }
-        const char *type = ha_node_type_words(&f->arena, &host->node[n]);
+        const char *type =
+            repeats ? use[i].type : ha_node_type_words(&f->arena, &host->node[n]);
 
         if (use[i].type == NULL || strcmp(use[i].type, type) != 0) {
             use[i].type = use[i].type == NULL ? sim_arena_strdup(arena, type) : "mixed";

@@ -101,10 +101,12 @@ bool ha_find_load(struct ha_size_search *s, const struct ha_size_trial *t)
     struct ha_host_size size = t->size;
 
     for (uint32_t i = 0; i < all->n; i++) {
-        ha_sizing_set(&test, &size, i,
-                      before != NULL && before->order.n > 0
-                          ? before->order.count[i]
-                          : AMPLE * t->load_frac * ha_size_count(&size, i));
+        ha_sizing_set(
+            &test, &size, i,
+            before != NULL && before->order.n > 0
+                ? fmax(before->order.count[i],
+                       floor(AMPLE * before->needed[HA_RESERVE_NODE].count[i]))
+                : AMPLE * t->load_frac * ha_size_count(&size, i));
     }
     t = t->has_room[HA_RESERVE_FIT] ? t : find_room(&test, size);
     if (t == NULL) {
@@ -259,6 +261,15 @@ static struct ha_size_trial *find_least(struct ha_size_test test,
     if (test.is_fresh && !is_compared &&
         !ha_trial_of(&test, &size)->has_pool_room[test.reserve]) {
         return order;
+    }
+    /* An order that relies on an autoscaler may be far below the needed count. */
+    for (uint32_t i = 0; i < s->scale.pools->n; i++) {
+        if (!s->load[i].is_shared &&
+            ha_size_count(&size, i) + ha_pool_n_zones(&s->scale.pools->pool[i]) <
+                ha_size_count(&needed->size, i) &&
+            !test.is_fresh) {
+            ha_sizing_set(&test, &size, i, ha_size_count(&needed->size, i));
+        }
     }
     struct ha_size_trial *t = ha_sizing_raise(&test, &size);
 

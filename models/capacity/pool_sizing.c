@@ -82,7 +82,9 @@ static struct quotient divide(const struct ha_size_test *test, uint32_t i,
             q = (struct quotient){n, n > 1 ? ha_short_of_resource[r] : "nodes"};
         }
     }
-    const double filled = ceil(q.n_nodes * (1 - HA_USAGE_ROUNDING));
+    /* Rounding excuses only a small part of one node, however large the pool is. */
+    const double filled =
+        ceil(q.n_nodes - fmin(q.n_nodes, MANY_NODES) * HA_USAGE_ROUNDING);
     const bool has_failure = filled > 0 && test->reserve != HA_RESERVE_FIT;
 
     q.n_nodes = filled + (has_failure ? s->out->today.n_spare : 0);
@@ -125,7 +127,7 @@ static double guess_count(const struct ha_size_test *test, uint32_t i)
     const double times =
         s->load[i].of[r].requested / fmax(before->pool[i].of[r].requested, 1);
 
-    return floor(before->count[i] * fmax(times, 1));
+    return fmax(floor(before->count[i] * fmax(times, 1)), floor_of(test, i));
 }
 
 struct ha_host_size ha_sizing_start(const struct ha_size_test *test)

@@ -113,6 +113,7 @@ static int place(struct ha_fleet *fleet, const struct ha_size_test *test,
     const struct ha_host *host = &q.target->design.host;
     struct ha_fleet_order order = {.seed = q.study->seed,
                                    .is_fresh = test->is_fresh,
+                                   .shows_no_pods = true,
                                    .reserve = test->only_measures ? HA_RESERVE_FIT
                                                                   : test->reserve};
 

@@ -26,6 +26,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "models/design/fingerprint.h"
 #include "models/design/load_pools.h"
@@ -232,10 +233,7 @@ bool ha_shaper_copy(struct ha_shaper *s, struct ha_node_row like, uint32_t group
  * can be divided even among nodes that are full. */
 static double room_of(const struct ha_node_row *row, int k)
 {
-    const int64_t room = ha_host_node_amounts(&row->node, "allocatable").amount[k] -
-                         ha_host_node_amounts(&row->node, "overhead").amount[k];
-
-    return fmax(row->is_down ? 0 : (double)room, 1e-6);
+    return fmax(row->is_down ? 0 : (double)row->room.amount[k], 1e-6);
 }
 
 /* The same, beside the Pods that stay on it. */
@@ -277,16 +275,32 @@ static void give_load(struct ha_shaper *s, struct ha_node_row *row)
     }
 }
 
-/* Finds the room of each set, hands the load of sets without nodes to the workers, and
- * spreads the load of the sets that have changed. */
-static void spread_load(struct ha_shaper *s)
+/* Lets a node share the status of another. */
+static void take_status(struct sim_arena *arena, struct ha_host_node *node,
+                        const struct ha_host_node *from)
+{
+    struct ha_yaml *object = ha_yaml_share_map(arena, node->object);
+
+    ha_tree_set_tree(arena, object, "status", ha_yaml_get(from->object, "status"));
+    object->place = node->object->place;
+    node->object = object;
+}
+
+/* Finds the room of each set, and hands the load of sets without nodes to the workers. */
+static void find_rooms(struct ha_shaper *s)
 {
     struct ha_shared_load *heir = s->load; /* It belongs to workers that remain. */
 
     s->host->lacks = s->load->has_moved ? NULL : s->host->lacks;
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
         struct ha_shared_load *load = &s->load[row->load];
+        const struct ha_node_usage overhead =
+            ha_host_node_amounts(&row->node, "overhead");
 
+        row->room = ha_host_node_amounts(&row->node, "allocatable");
+        for (int k = 0; k < HA_HOST_RESOURCES; k++) {
+            row->room.amount[k] -= overhead.amount[k];
+        }
         for (int k = 0; k < HA_HOST_RESOURCES && !row->is_absent; k++) {
             load->room[k] += room_of(row, k);
             load->free[k] += free_of(row, k);
@@ -304,11 +318,28 @@ static void spread_load(struct ha_shaper *s)
             heir->has_moved = heir->is_known = heir->has_lost_nodes = true;
         }
     }
+}
+
+/* Spreads the load of the sets that have changed. The nodes of a group are alike, so
+ * an average load is worked out only for the first of them. */
+static void spread_load(struct ha_shaper *s)
+{
+    const struct ha_host_node **first =
+        sim_arena_calloc(s->arena, s->n_groups, sizeof(*first));
+
+    find_rooms(s);
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
         const struct ha_shared_load *load = &s->load[row->load];
+        const uint32_t group = row->node.group;
 
-        if (load->has_moved && load->is_known && load->has_nodes) {
+        if (first[group] != NULL) {
+            take_status(s->arena, &row->node, first[group]);
+            memcpy(row->node.rounded_off, first[group]->rounded_off,
+                   sizeof(row->node.rounded_off));
+        } else if (load->has_moved && load->is_known && load->has_nodes) {
             give_load(s, row);
+            first[group] =
+                group == 0 || load->is_snapshot || row->is_down ? NULL : &row->node;
         }
     }
 }
@@ -377,13 +408,10 @@ void ha_host_share_status(struct sim_arena *arena, struct ha_host *host, uint32_
     }
     const struct ha_yaml *status = ha_yaml_get(node[-1].object, "status");
 
-    if (ha_fingerprint_tree(status) ==
-        ha_fingerprint_tree(ha_yaml_get(node->object, "status"))) {
-        struct ha_yaml *object = ha_yaml_share_map(arena, node->object);
-
-        ha_tree_set_tree(arena, object, "status", status);
-        object->place = node->object->place;
-        node->object = object;
+    if (!ha_host_repeats_node(host, n) &&
+        ha_fingerprint_tree(status) ==
+            ha_fingerprint_tree(ha_yaml_get(node->object, "status"))) {
+        take_status(arena, node, node - 1);
     }
 }
 

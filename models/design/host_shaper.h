@@ -13,6 +13,7 @@ struct ha_node_row {
     uint32_t load;        /* the nodes of its set that share a load (load_pools.c) */
     uint64_t pool_zones;  /* a bit for each zone that its pool has today */
     struct ha_node_usage used; /* what other pods request of it */
+    struct ha_node_usage room; /* what it has beside its overhead, after the what-if */
     int64_t fill;   /* of that, the resource that its zone has least to spare of */
     bool is_absent; /* removed, or only a pattern for new nodes */
     bool is_spot;

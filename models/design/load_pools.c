@@ -111,7 +111,7 @@ void ha_host_divide_load(struct ha_host_reader *r)
     for (uint32_t i = 0; i < names.n; i++) {
         join(r, all, &all[i]);
     }
-    for (uint32_t n = 0; n < n_all; n++) {
+    for (uint32_t n = 0; n < n_all && names.n > 1; n++) {
         struct ha_host_node *node = ha_host_node_at(r->out, n);
         const int32_t i = ha_intern_find_text(&names, ha_node_pool(node));
 

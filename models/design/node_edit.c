@@ -79,9 +79,10 @@ const char *ha_node_pool_label(const struct ha_yaml *object)
                                          "k8s.scaleway.com/pool-name",
                                          "node-pool",
                                          "nodepool"};
+    const struct ha_yaml *own = ha_yaml_at(object, "metadata.labels");
 
     for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++) {
-        if (*ha_node_label(object, labels[i]) != '\0') {
+        if (*ha_yaml_text(ha_yaml_get(own, labels[i]), "") != '\0') {
             return labels[i];
         }
     }

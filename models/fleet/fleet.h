@@ -67,6 +67,8 @@ struct ha_fleet_order {
     bool has_tenants; /* The host has some, even if this order wants none. */
     bool is_fresh;    /* A dump's Pods are placed afresh, even if they could stay. */
     bool may_spill;   /* A stated load may leave its load pool (load_pools.h). */
+    bool
+        shows_no_pods; /* Only the verdict and the sums matter, and no count of pods. */
     /* By node: true if its usage is left out. NULL leaves out nothing. */
     const bool *is_ignored;
     /* The failure in which fresh placements are compared. Without one, the first is
@@ -113,6 +115,7 @@ struct ha_fleet {
     int64_t (*staying)[2][HA_SCHED_N_RESOURCES];
     bool is_plain;   /* The host has no virtual clusters. */
     bool has_fences; /* A stated load is kept from nodes that its taints allow. */
+    bool is_coarse;  /* The usage of each node is one piece (fleet_usage.c). */
     bool needs_luck; /* Large Pods were placed afresh, so their order may decide. */
     /* The pods of node n are pod[first_pod[n]] to pod[first_pod[n + 1] - 1]. */
     struct ha_fleet_pod *pod;
@@ -186,10 +189,23 @@ bool ha_fleet_is_made_up(const struct ha_fleet_pod *pod);
 struct ha_fleet_pod ha_fleet_resized(struct ha_fleet *f, struct ha_fleet_pod pod,
                                      int64_t mcpu, int64_t bytes);
 
-/* For a pod that fits on no node: if it may be cut, cuts off the *part that fills
- * the next gap from part->node on. The caller puts it there. Else returns false. */
-bool ha_fleet_fill_gap(const struct ha_fleet_view *v, struct ha_fleet_pod *pod,
-                       struct ha_fleet_pod *part);
+#define HA_GAP_CLASSES 64 /* Further classes share an entry. */
+
+/* How far the cutting of pods into gaps has come. It begins as zeros. */
+struct ha_gaps {
+    /* By taint class: 0 if none of its pods has been cut. Otherwise the search for a gap
+     * goes on from this node, modulo the number of nodes. */
+    uint32_t last[HA_GAP_CLASSES];
+    struct ha_fleet_pod part; /* See ha_fleet_find_room. */
+};
+
+#define HA_FLEET_CUT (-2)
+
+/* As ha_fleet_find_node, but a pod may be cut if it fits nowhere. Then it returns
+ * HA_FLEET_CUT: the caller puts gaps->part on its node, and asks again for *pod, which
+ * is now the rest. */
+int32_t ha_fleet_find_room(const struct ha_fleet_view *v, struct ha_fleet_pod *pod,
+                           struct ha_gaps *gaps);
 
 /* Is a pod without a node too large for each gap on the nodes that it may use, although
  * these are not full? `asked` has the millicores and bytes of all Pending pods. */

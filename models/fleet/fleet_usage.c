@@ -4,7 +4,7 @@
  *
  * The Pods of a dump are taken one by one, because a sum hides that a large pod fits
  * nowhere. Usage that is known only as a sum is cut into equal pods. DaemonSet pods
- * never move, so they remain their nodes' overhead.
+ * never move, so they remain their nodes' overhead. If neither the size nor the number of those pods matters, each node's sum stays one piece, which is far quicker to place.
  *
  * The fleet places its virtual clusters itself. Those that run today (`tenantsInUsage`)
  * would then count twice, so they are taken out of the usage first. If the dump shows
@@ -216,6 +216,11 @@ static void list_sums(struct ha_fleet *f, ha_usage_sums *rest, bool are_equal)
             all[r] += rest[n][r];
         }
         *pods = ha_plain_pods_of(&sum, false);
+        if (f->is_coarse && pods->n > 0) {
+            *pods = (struct ha_plain_pods){
+                1, .last = {{0, sum.amount[0], sum.amount[1]},
+                            .scored = {sum.amount[0], sum.amount[1]}}};
+        }
         for (int64_t i = are_equal ? sum.amount[2] : pods->n; i > 0; i--) {
             list_pod(f, are_equal ? equal : i > 1 ? &pods->each : &pods->last, n, NULL);
         }
@@ -225,6 +230,30 @@ static void list_sums(struct ha_fleet *f, ha_usage_sums *rest, bool are_equal)
         equal->amount[r + 1] = equal->scored[r] =
             llround(all[r]) / llround(fmax(all[2], 1));
     }
+}
+
+/* Does the size of the pods decide nothing? That is so if they may be cut, and all
+ * nodes of a pool have one size and one usage. No order then packs better than another,
+ * and a node that an autoscaler adds holds any piece. */
+static bool is_fluid(struct ha_fleet *f, const struct ha_host *host)
+{
+    const struct ha_tenant *all = f->kind->growing;
+    struct node_traits {
+        struct ha_node_usage size, usage;
+    } *last = sim_arena_calloc(&f->arena, all->objects.n_nodes + 1, sizeof(*last));
+    bool is = f->is_plain && host->others == NULL && !host->has_equal_pods;
+
+    for (uint32_t n = 0; n < all->objects.n_nodes && is; n++) {
+        const struct ha_host_node *node = &all->design->host.node[n];
+        struct node_traits *peer = &last[ha_sched_taint_class(all->sched, n)];
+        const struct node_traits own = {ha_host_node_amounts(node, "allocatable"),
+                                        n < f->n_nodes ? f->taken[n] : peer->usage};
+
+        is = own.usage.amount[2] == 0 && node->rounded_off[2] == 0 &&
+             (peer->size.amount[0] == 0 || memcmp(peer, &own, sizeof(own)) == 0);
+        *peer = own;
+    }
+    return is;
 }
 
 void ha_fleet_list_usage(struct ha_fleet *f, const struct ha_design *design,
@@ -250,6 +279,7 @@ void ha_fleet_list_usage(struct ha_fleet *f, const struct ha_design *design,
                            (is_exact ? (double)host->node[n].rounded_off[r] : 0);
         }
     }
+    f->is_coarse = f->is_coarse && is_fluid(f, host);
     const uint32_t n_planes = f->n_in_usage - f->n_recognised;
     const uint32_t n_workloads =
         take_out_pods(f, host, before) ? n_planes : f->n_in_usage;

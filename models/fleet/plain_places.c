@@ -255,25 +255,41 @@ static void measure_gap(const struct ha_fleet_view *v, uint32_t n, const int64_t
     }
 }
 
-bool ha_fleet_fill_gap(const struct ha_fleet_view *v, struct ha_fleet_pod *pod,
-                       struct ha_fleet_pod *part)
+/* Once a pod has been cut, its pool has only gaps left. The later pods then fill these
+ * one after the other, so that none of them has to look at all nodes. */
+int32_t ha_fleet_find_room(const struct ha_fleet_view *v, struct ha_fleet_pod *pod,
+                           struct ha_gaps *gaps)
 {
+    const uint32_t class = own_class(v->fleet, pod);
+    const uint32_t n_nodes = may_cut(v->fleet, pod) ? ha_sched_n_nodes(v->sched) : 0;
     const int64_t *asked = pod->load->scored;
-    const uint32_t end = may_cut(v->fleet, pod) ? ha_sched_n_nodes(v->sched) : 0;
+    uint32_t *last = &gaps->last[class % HA_GAP_CLASSES];
+    const int32_t best =
+        n_nodes > 0 && *last > 0 ? HA_SCHED_NONE : ha_fleet_find_node(v, pod, NULL);
     int64_t taken[2];
 
-    for (uint32_t n = part->node; n < end; n++) {
+    for (uint32_t i = 0; i < n_nodes && best == HA_SCHED_NONE; i++) {
+        const uint32_t n = (*last + i) % n_nodes;
+
+        if (!ha_sched_is_open(v->sched, v->state, n, class)) {
+            continue;
+        }
+        if (ha_sched_load_lacks(v->sched, v->state, n, pod->load) ==
+            HA_SCHED_N_RESOURCES) {
+            *last = n_nodes + n;
+            return (int32_t)n;
+        }
         measure_gap(v, n, asked, taken);
-        if (taken[0] + taken[1] > 0 &&
-            ha_sched_is_open(v->sched, v->state, n, own_class(v->fleet, pod))) {
-            *part = ha_fleet_resized(v->fleet, *pod, taken[0], taken[1]);
+        if (taken[0] + taken[1] > 0) {
+            gaps->part = ha_fleet_resized(v->fleet, *pod, taken[0], taken[1]);
+            gaps->part.node = n;
             *pod = ha_fleet_resized(v->fleet, *pod, asked[0] - taken[0],
                                     asked[1] - taken[1]);
-            part->node = n;
-            return true;
+            *last = n + 1;
+            return HA_FLEET_CUT;
         }
     }
-    return false;
+    return best;
 }
 
 bool ha_fleet_may_use(struct ha_fleet *f, const struct ha_fleet_pod *pod, uint32_t node)

@@ -98,7 +98,7 @@ static void count_pending(struct ha_fleet *f, const struct ha_fleet_pod *pod,
 /* Finds a node for a pod, or counts it as Pending. The volumes of a workload have
  * settled its spread over the zones, so a pod that has one does not wait for its
  * peers. */
-static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
+static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod, struct ha_gaps *gaps)
 {
     if (f->n_pending >= MOST_REFUSED) {
         count_pending(f, &pod, NULL);
@@ -114,14 +114,17 @@ static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
         copy->peers.zone_skew = 0;
     }
     pod.source = copy;
-    int32_t node = ha_fleet_find_node(&v, &pod, f->n_pending == 0 ? &why : NULL);
+    int32_t node = f->n_pending == 0 ? ha_fleet_find_room(&v, &pod, gaps)
+                                     : ha_fleet_find_node(&v, &pod, NULL);
 
-    for (struct ha_fleet_pod part = {0}; node == HA_SCHED_NONE && f->n_pending == 0 &&
-                                         ha_fleet_fill_gap(&v, &pod, &part);) {
-        add_pod(f, part);
-        node = ha_fleet_find_node(&v, &pod, &why);
+    while (node == HA_FLEET_CUT) {
+        add_pod(f, gaps->part);
+        node = ha_fleet_find_room(&v, &pod, gaps);
     }
     if (node == HA_SCHED_NONE) {
+        if (f->n_pending == 0) {
+            (void)ha_fleet_find_node(&v, &pod, &why);
+        }
         if (!ha_fleet_needs_control_plane(f, &pod)) {
             count_pending(f, &pod, why.short_of);
         }
@@ -287,6 +290,11 @@ static void add_growth(struct ha_fleet *f, const struct ha_host *host)
         for (int r = 0; r < 2 && pod.source == NULL; r++) {
             g->owed[r] += more * (double)pod.load->scored[r];
         }
+        if (f->is_coarse) { /* All nodes grow alike, so the copy stays if it fits. */
+            g->last.is_new = false;
+            list_copy(f, g, 1, true);
+            continue;
+        }
         for (long n = (long)((k + 1) * more + half) - (long)(k * more + half); n > 0;
              n--) {
             list_copy(f, g, n, ha_fleet_is_made_up(&pod));
@@ -361,6 +369,7 @@ void ha_fleet_place_usage(struct ha_fleet *f, const struct ha_fleet_order *order
     bool *is_fresh =
         sim_arena_calloc(&f->arena, f->n_nodes + 1, sizeof(bool)); /* by pool */
     uint32_t n_moving = 0;
+    struct ha_gaps gaps = {0};
 
     give_seeds(f);
     if (f->load_frac > 1) {
@@ -388,7 +397,7 @@ void ha_fleet_place_usage(struct ha_fleet *f, const struct ha_fleet_order *order
     }
     for (uint32_t i = 0; i < n_moving; i++) {
         if (f->listed[i].is_new || !is_pending(&f->listed[i])) {
-            place_pod(f, f->listed[i]);
+            place_pod(f, f->listed[i], &gaps);
         }
     }
 }
@@ -405,7 +414,7 @@ void ha_fleet_place_pending(struct ha_fleet *f, const struct ha_host *host)
             f->unplaceable = pod;
         } else if (!is_of_control_plane(f, host, pod)) {
             f->n_new++;
-            place_pod(f, *pod);
+            place_pod(f, *pod, &(struct ha_gaps){0});
         }
     }
 }

@@ -364,15 +364,15 @@ static int32_t find_for_plain(struct ha_replay *r, uint32_t i, bool may_preempt)
         (!preempts || evicts_below(&pod) <= evicts_below(&r->too_large))) {
         return HA_SCHED_NONE;
     }
-    int32_t found = ha_fleet_find_node(&v, &pod, NULL);
-
     /* The parts get no entries, so the pod still counts once. A node that the
      * autoscaler only tries must stay empty. */
-    for (struct ha_fleet_pod part = {0};
-         found == HA_SCHED_NONE && may_preempt && ha_fleet_fill_gap(&v, &pod, &part);) {
-        add_load(r, part.node, part.load, 1);
+    int32_t found = may_preempt ? ha_fleet_find_room(&v, &pod, &r->gaps)
+                                : ha_fleet_find_node(&v, &pod, NULL);
+
+    while (found == HA_FLEET_CUT) {
+        add_load(r, r->gaps.part.node, r->gaps.part.load, 1);
         r->queue[i].pod = pod;
-        found = ha_fleet_find_node(&v, &pod, NULL);
+        found = ha_fleet_find_room(&v, &pod, &r->gaps);
     }
     if (found == HA_SCHED_NONE && preempts) {
         uint32_t *node = sim_alloc(r->n_nodes, sizeof(*node));

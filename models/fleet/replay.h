@@ -33,8 +33,9 @@ struct ha_replay {
     uint64_t seed;
     /* A plain pod for which there is no room: there is none for a larger one. */
     struct ha_fleet_pod too_large; /* its load is NULL if there is none */
-    uint32_t *moved_to;            /* as in ha_fleet_view */
-    bool is_zone;                  /* a whole zone is lost */
+    struct ha_gaps gaps;
+    uint32_t *moved_to; /* as in ha_fleet_view */
+    bool is_zone;       /* a whole zone is lost */
 };
 
 /* Copies the fleet and marks the lost nodes. Their pods are still on them. */

@@ -262,7 +262,6 @@ static struct ha_standing describe(const struct ha_fleet *f)
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         s.n_nodes += !ha_node_is_dedicated(&design->host.node[n]);
     }
-    find_control_loss(&s, &design->host);
     for (uint32_t k = 0; k < f->n_kinds; k++) {
         s.n_wanted += f->kind[k].n_wanted;
     }
@@ -330,6 +329,9 @@ struct ha_reserves ha_fleet_find_reserves(struct ha_fleet *f, enum ha_reserve la
     }
     if (is_thorough || r.has_pool_room[HA_RESERVE_NODE]) {
         lose_spot_nodes(f, &r);
+    }
+    if (is_thorough) {
+        find_control_loss(&r.standing, &f->kind->tenant.design->host);
     }
     conclude(&r);
     return r;

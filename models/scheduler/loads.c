@@ -99,12 +99,14 @@ void ha_sched_copy_load(const struct ha_sched *sched, void *state, uint32_t from
 static bool is_column_of(const struct ha_sched *sched, uint32_t k,
                          enum ha_sched_resource resource)
 {
-    static const char *const name[] = {"cpu", "memory", "pods", HA_SCHED_VOLUMES,
-                                       "ephemeral-storage"};
-
+    if (k < HA_COL_FIRST_SCALAR) {
+        return resource == (enum ha_sched_resource[]){HA_SCHED_OF_PODS, HA_SCHED_OF_CPU,
+                                                      HA_SCHED_OF_MEMORY,
+                                                      HA_SCHED_OF_STORAGE}[k];
+    }
     return resource == HA_SCHED_OF_DEVICES
-               ? k >= HA_COL_FIRST_SCALAR && ha_is_gpu(sched->column[k])
-               : strcmp(sched->column[k], name[resource]) == 0;
+               ? ha_is_gpu(sched->column[k])
+               : resource == HA_SCHED_OF_VOLUMES && k == volume_column(sched);
 }
 
 struct ha_sched_share ha_sched_share_of(const struct ha_sched *sched, const void *state,

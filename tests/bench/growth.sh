@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What a year's plan costs: twelve months of growth for virtual clusters, and for the load
-# of a dump with 20 pods a node, which its nodes do not hold.
+# What a year's plan costs: twelve months of growth for virtual clusters, for a stated load,
+# and for the load of a dump with 20 pods a node, which its nodes do not hold.
 # shellcheck disable=SC2154 # rows.sh sets the variables
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -11,6 +11,9 @@ cd "$(dirname "$0")/../.."
 heading "A year of growth"
 SEEDS=${SEEDS:-3} row "a host file of 999 nodes" fleet configs/reviews/fleet-host.yaml --growth 3%/month \
     --set 'host.nodePools[0].count=333' --set host.usage=50%
+stated=(fleet --node-type m6i.2xlarge --usage 60% --growth 3%/month)
+SEEDS=${SEEDS:-3} row "a stated load on 300 nodes" "${stated[@]}" --nodes 300
+beside "on 3,000 nodes" 12 "${stated[@]}" --nodes 3000
 for nodes in 100 1000; do
     awk -v nodes=$nodes -v pods=$((20 * nodes)) -v owners=1 -v form=json -f tests/bench/dump.awk >"$work/dump.json"
     SEEDS=${SEEDS:-3} row "a dump of $nodes nodes" fleet "$work/dump.json" --growth 8%/month

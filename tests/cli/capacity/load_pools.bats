@@ -88,3 +88,13 @@ answers() {
         [ "${row%:*}" = 5 ] || out_has "have headroom"
     done
 }
+
+@test "a large pool has the counts of arithmetic in every month, also with an autoscaler" {
+    local most
+
+    for most in 0 110; do
+        host "nodePools: [{count: 100, maxCount: $most, allocatable: {cpu: 4}, usage: {cpu: 75%, memory: 30%}}]"
+        answers 3 '[.growth.months[].nodes_needed | [.fit, .node_loss, .zone_loss]]
+            == [range(13) | 225 * pow(1.05; .) | ceil | [., . + 1, 3 * (. / 2 | ceil)]]' --growth 5%/month
+    done
+}
