@@ -5,8 +5,8 @@
  * Such a load shows no selectors. But people create different node groups because their
  * pods need them, so nodes in one group are no cure for a shortage in another. Each
  * group therefore keeps its load, and only equal groups form one *load pool*. Groups
- * are equal if they have one instance type, and either lie in different zones, or agree
- * in their size, their usage and the labels that the user has given them.
+ * are equal if they have one type or size, and either lie in different zones, or agree
+ * in their type, size and usage, and in the labels that the user has given them.
  *
  * There are two exceptions. Untainted servers share the load of the first workers,
  * because nobody buys servers for room. And whatIf.nodes sets one number for all
@@ -42,7 +42,7 @@ const char *ha_load_pool(const struct ha_host_node *node)
     return ha_node_label(node->object, LOAD_POOL_LABEL);
 }
 
-/* Returns a fingerprint of a node's size, its usage and the user's labels. */
+/* Returns a fingerprint of a node's type, size and usage, and the user's labels. */
 static uint64_t traits_of(struct sim_arena *arena, const struct ha_host_node *node)
 {
     const struct ha_yaml *labels = ha_yaml_at(node->object, "metadata.labels");
@@ -66,6 +66,14 @@ static uint64_t traits_of(struct sim_arena *arena, const struct ha_host_node *no
     return traits;
 }
 
+/* Nodes without a type count as one type, as they do in a pool of several zones. */
+static bool is_as_large(const struct ha_host_node *a, const struct ha_host_node *b)
+{
+    return strcmp(ha_node_type(a->object), ha_node_type(b->object)) == 0 ||
+           (ha_node_capacity(a).amount[0] == ha_node_capacity(b).amount[0] &&
+            ha_node_capacity(a).amount[1] == ha_node_capacity(b).amount[1]);
+}
+
 /* Puts a group into the first load pool that it is equal to, or else into a new one. */
 static void join(struct ha_host_reader *r, struct group *all, struct group *g)
 {
@@ -80,9 +88,8 @@ static void join(struct ha_host_reader *r, struct group *all, struct group *g)
         if (first->taints != g->taints || first->number != g->number) {
             continue;
         }
-        if (strcmp(ha_node_type(first->node->object), ha_node_type(g->node->object)) ==
-                0 &&
-            (first->traits == g->traits || (first->zones & g->zones) == 0)) {
+        if (first->traits == g->traits ||
+            ((first->zones & g->zones) == 0 && is_as_large(first->node, g->node))) {
             first->zones |= g->zones;
             return;
         }

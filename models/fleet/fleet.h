@@ -196,7 +196,8 @@ struct ha_gaps {
     /* By taint class: 0 if none of its pods has been cut. Otherwise the search for a gap
      * goes on from this node, modulo the number of nodes. */
     uint32_t last[HA_GAP_CLASSES];
-    struct ha_fleet_pod part; /* See ha_fleet_find_room. */
+    bool is_only[HA_GAP_CLASSES]; /* All other nodes of the class are full. */
+    struct ha_fleet_pod part;     /* See ha_fleet_find_room. */
 };
 
 #define HA_FLEET_CUT (-2)

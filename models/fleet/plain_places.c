@@ -266,9 +266,11 @@ int32_t ha_fleet_find_room(const struct ha_fleet_view *v, struct ha_fleet_pod *p
     uint32_t *last = &gaps->last[class % HA_GAP_CLASSES];
     const int32_t best =
         n_nodes > 0 && *last > 0 ? HA_SCHED_NONE : ha_fleet_find_node(v, pod, NULL);
+    const uint32_t n_tried =
+        class < HA_GAP_CLASSES && gaps->is_only[class] ? n_nodes > 0 : n_nodes;
     int64_t taken[2];
 
-    for (uint32_t i = 0; i < n_nodes && best == HA_SCHED_NONE; i++) {
+    for (uint32_t i = 0; i < n_tried && best == HA_SCHED_NONE; i++) {
         const uint32_t n = (*last + i) % n_nodes;
 
         if (!ha_sched_is_open(v->sched, v->state, n, class)) {

@@ -403,6 +403,24 @@ bool ha_replay_place(struct ha_replay *r, uint32_t i)
     return place(r, i, true);
 }
 
+/* Places entry i after a node was added for it. A coarse piece has filled all gaps of
+ * its pool by then, so neither it nor the next ones need to look at another node. */
+static bool place_on_new(struct ha_replay *r, uint32_t i, uint32_t node)
+{
+    const uint32_t class = ha_sched_taint_class(sched_of(r, 0), r->queue[i].pod.node);
+
+    if (!r->fleet->is_coarse || class >= HA_GAP_CLASSES) {
+        return place(r, i, false);
+    }
+    if (!ha_sched_is_in_class(sched_of(r, 0), node, class)) {
+        return false;
+    }
+    r->gaps.last[class] = node;
+    r->gaps.is_only[class] = true;
+    bind(r, i, node);
+    return true;
+}
+
 /* The first absent node of each group is tried. The search begins at a random node, so
  * that the groups grow alike. */
 bool ha_replay_grow(struct ha_replay *r, uint32_t i, const bool *group_is_out)
@@ -423,7 +441,7 @@ bool ha_replay_grow(struct ha_replay *r, uint32_t i, const bool *group_is_out)
         tried_group = group;
         r->too_large.load = NULL;
         set_flags(r, node, HA_SCHED_NODE_PRESENT);
-        if (place(r, i, false)) {
+        if (place_on_new(r, i, node)) {
             r->n_added++;
             return true;
         }
