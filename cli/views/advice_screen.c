@@ -15,7 +15,7 @@ static void say_health(struct cli_advice_screen *s)
     bool is_partial = false;
 
     for (const struct ha_advice_row *row = d->shown + d->n; row-- > d->shown;) {
-        /* A row that has lost the choice needs no precision, unless time cut it short. */
+        /* A row that has lost needs no precision, unless time cut it short. */
         const bool matters = s->occasion != HA_FOR_CHOICE || !d->recommends ||
                              row->written == d->today ||
                              !row->finding.result->is_repeatable ||

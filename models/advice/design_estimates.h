@@ -287,7 +287,7 @@ struct ha_estimates *ha_estimates_copy(const struct ha_estimates *e);
 const struct ha_variant *ha_candidate_run(const struct ha_candidate *d);
 
 /* The kinds of figure that a table prints for each row. A frequency is the risk of an
- * outage in a drill, or the rate of lost quorums. A length is that of such an outage. */
+ * outage in a drill, or the rate of lost quorums. A length is that of an outage. */
 enum ha_printed { HA_PRINTED_DOWNTIME, HA_PRINTED_FREQUENCY, HA_PRINTED_LENGTH };
 
 /* Returns true if two figures differ only by noise, so that the text prints one for

@@ -4,7 +4,7 @@
 
     choice_across_seeds.py PROGRAM FIRST_SEED LAST_SEED [FLAG...]
 
-All answers for a design recommend one size, except those whose JSON says that the choice is undecided.
+All answers for a design recommend one size, except those whose JSON calls the choice undecided.
 Most designs have one zone on own servers, where the noise is largest beside the differences.
 """
 import collections

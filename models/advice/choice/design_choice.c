@@ -411,7 +411,8 @@ static bool has_worse_setting(const struct ha_contender *o,
 }
 
 /* Returns a design of another price that other random numbers could have made the
- * choice: the gain of the dearer one is within its noise of 5%, and it does not win a tie anyway. Else NULL. */
+ * choice: the gain of the dearer one is within its noise of 5%, and it does not win a
+ * tie anyway. Else NULL. */
 static const char *find_tied(const struct ha_estimates *e, struct ha_contest *c,
                              uint32_t chosen)
 {

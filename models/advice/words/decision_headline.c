@@ -381,17 +381,9 @@ static const char *with_design(const struct ha_decision *d,
     return words;
 }
 
-/* Would the cause only repeat the name of a row such as "1 node"? */
-static bool is_its_size(const struct ha_lint_finding *f,
-                        const struct ha_advice_row *row)
-{
-    return f != NULL && f->rule == &ha_lint_rules[HA_LINT_single_replica] &&
-           row->finding.target->request.replicas == 1;
-}
-
 /* Names the least failure that takes the asked design down, with its cause. If there is
  * none up to a zone outage, it says what has decided a tie, or what the design
- * tolerates. */
+ * tolerates. A row named "1 node" needs no cause. */
 static struct ha_hinted reason_words(const struct ha_decision *d,
                                      const struct ha_summary *s)
 {
@@ -402,9 +394,11 @@ static struct ha_hinted reason_words(const struct ha_decision *d,
     if (ha_waypoint_evidence(r->row->waypoint).is_unread && r->is_current) {
         when = "In the files that were read";
     }
-    if (r->row->tolerates == HA_SURVIVES_NONE && w->why != NULL && r->is_current &&
-        !r->row->is_lucky) {
-        return with_cause(d, "Single point of failure");
+    if (r->row->tolerates == HA_SURVIVES_NONE && w->why != NULL && !r->row->is_lucky &&
+        (r->is_current || r->row->finding.target->request.replicas == 1)) {
+        return r->is_current ? with_cause(d, "Single point of failure")
+                             : ha_unhinted(TEXT("%s, a node failure can take %s down.",
+                                                when, s->subject));
     }
     if (d->wishes.path.survive.has_drain &&
         r->row->tolerates >= d->wishes.path.survive.loss &&
@@ -434,9 +428,6 @@ static struct ha_hinted reason_words(const struct ha_decision *d,
                  r->row->is_lucky ? "may" : "can", s->subject);
         const struct ha_hinted whole = with_cause(d, TEXT("%s, %s", when, text));
 
-        if (!r->is_current && is_its_size(w->finding, r->row)) {
-            return ha_unhinted(TEXT("%s, %s.", when, text));
-        }
         if (r->is_current && strlen(whole.text) > LINE_COLUMNS) {
             return with_cause(d, ha_capital(d->arena, text));
         }

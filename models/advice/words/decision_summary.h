@@ -134,7 +134,7 @@ struct ha_summary {
     /* The row that the table marks as recommended. It is the row with `is_by_hand` if
      * there is one, or else `recommended`. It is NULL if nothing is recommended. */
     const struct ha_table_row *marked;
-    /* The row that the user asks about. It is usually `current`; see decision->asked. */
+    /* The row that the user asks about (decision->asked). It is usually `current`. */
     const struct ha_table_row *asked;
 };
 

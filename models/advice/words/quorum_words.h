@@ -36,7 +36,7 @@ struct ha_left_out ha_quorum_left_out(const struct ha_summary *s);
 const char *ha_left_out_words(struct sim_arena *arena, const struct ha_summary *s,
                               bool is_brief);
 
-/* If all members of the row's store keep their data on one machine, returns the sentence
+/* If all members of the row's store keep their data on one machine, returns a sentence
  * that says how often the data are lost. Otherwise it returns NULL. */
 const char *ha_only_copy_words(struct sim_arena *arena, const struct ha_table_row *r);
 
