@@ -38,7 +38,8 @@ static const char *load_words(struct sim_arena *arena, const struct ha_fleet_var
     if (c->n_tenants == 1 && c->today.nouns.name != NULL) {
         return TEXT("the application %s", ha_short(c->today.nouns.name, 40).s);
     }
-    return TEXT("%s%s", v->n > 1 && !is_monthly ? "up to " : "",
+    return TEXT("%s%s",
+                v->c->n_wanted < c->n_tenants ? TEXT("%u–", v->c->n_wanted) : "",
                 ha_tenants_words(arena, &c->today, c->n_tenants));
 }
 

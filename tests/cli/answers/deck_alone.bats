@@ -1,0 +1,64 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What lets a deck stand without its author: the subject, the caveats, and the slide basis.
+
+load ../helpers
+
+setup() {
+    t=$BATS_TEST_TMPDIR
+    quick=(--years 2 --method biased -j1 --charts "$t")
+    cluster=(--nodes 6 --node-type m5.xlarge --requests 'cpu=7.5,memory=20Gi')
+}
+
+# slide NAME: the text of a slide, on one line.
+slide() {
+    pdftotext -raw "$t/$1.pdf" - | tr -s '\n\f' ' '
+}
+
+@test "the command of a random deck repeats its screen, whose caveats the deck has" {
+    tests/laws/deck_alone.py "$NINES" 3 5
+    tests/laws/deck_alone.py "$NINES" 7 7
+}
+
+@test "a what-if names its distribution and its tiebreak" {
+    nines compare --control-plane rke2 --nodes 3 --zones 1 --catalog homelab \
+        --vary loadBalancer.failover=60s,5s "${quick[@]}"
+    slide summary | grep '^RKE2 control plane with stacked etcd .* the API pauses for .* instead of '
+    refute grep 'zone outage' <(slide summary)
+    slide basis | grep -F 'Subject RKE2 control plane with stacked etcd, on 3 nodes in 1 zone.'
+}
+
+@test "a switch that only a requirement asks for does not recite the rule of the choice" {
+    nines compare --control-plane k0s --nodes 3 --replicas 3,5 --survive drain "${quick[@]}"
+    slide changes | grep '5 nodes'
+    refute grep -E 'What it brings|cheapest' <(slide changes)
+    slide causes | grep -F 'do not prevent failed changes: use staged rollouts, and test changes first.'
+}
+
+@test "a deck without changes has the Option on its last slide" {
+    nines compare --control-plane k3s --nodes 3 --replicas 3,5 --zones 1 --catalog on-prem "${quick[@]}"
+    out_has "Option "
+    [ ! -e "$t/changes.pdf" ]
+    slide basis | grep 'Option .* zones'
+}
+
+@test "the command of a report keeps its amounts, and no path of its output" {
+    nines report "${cluster[@]}" -qj1 --out="$t/r.html" --charts="$t"
+    slide basis | tr -d '\134' | tr -s ' ' | grep -F "To repeat nines report ${cluster[*]} -O report.html (nines"
+    grep -qF 'cpu=7.5,memory=20Gi' "$t/r.html"
+}
+
+@test "a command with a long argument, or with too many, is marked as cut" {
+    local long many=()
+
+    long=$(printf 'name-%.0s' {1..30}).yaml
+    cp configs/hosts/three-zones.yaml "$t/$long"
+    nines fleet "$t/$long" --usage 30% --charts "$t"
+    slide slides | grep '….* the command is cut)'
+    for margin in {1..40}; do
+        many+=(--set "host.margin=$margin%")
+    done
+    nines fleet "${cluster[@]}" "${many[@]}" --charts "$t"
+    slide slides | grep '… (nines .* the command is cut)'
+    /usr/bin/python3 tests/cli/chart_texts.py "$t/slides.pdf"
+}
