@@ -38,7 +38,8 @@ def question_of(rng, kind):
     nodes["nodePools"] = [{**nodes["nodePools"][0], "count": 6 // zones}]
     write(host, [nodes])
     write(design, random_application(rng) if kind == 1 else random_vcluster(rng))
-    compare = ["compare", "--replicas", rng.choice(["1,3", "3,5"]), "--years=2", "--method=biased",
+    compare = ["compare", "--replicas", rng.choice(["1,3", "3,5"]),
+               *(["--precision=30%"] if kind == 2 else ["--years=2", "--method=biased"]),
                *rng.choice([[], ["--slo", "99.5"], ["--slo=99.99"], ["--survive", "node"]])]
     plane = rng.choice(list(PLANES))
     n = rng.randint(4, 20)

@@ -63,6 +63,7 @@ static struct requirement recovery_of(struct sim_arena *arena,
         is_rto ? ha_recovery_meets_rto(r, limit) : ha_recovery_meets_rpo(r, limit);
     const enum ha_verdict verdict = is_met ? HA_SLO_MET : HA_SLO_MISSED;
     const char *evidence = "A recovery loses no writes.";
+    const char *caveat = NULL;
 
     if (r->how == NULL) {
         evidence = "No input says how it recovers; add a kind: Regions.";
@@ -73,7 +74,8 @@ static struct requirement recovery_of(struct sim_arena *arena,
         evidence = "A recovery loses all writes.";
     } else if (target->backup.is_assumed &&
                r->rpo_most_s == target->backup.most_lost_s) {
-        evidence = TEXT("A backup every %s is assumed.", ha_about(r->rpo_most_s, 2).s);
+        evidence = caveat =
+            TEXT("A backup every %s is assumed.", ha_about(r->rpo_most_s, 2).s);
     } else if (r->rpo_most_s > 0) {
         evidence =
             TEXT("A recovery loses up to %s of writes.", ha_about(r->rpo_most_s, 2).s);
@@ -86,7 +88,7 @@ static struct requirement recovery_of(struct sim_arena *arena,
                                 verdict,
                                 verdict,
                                 evidence,
-                                NULL};
+                                caveat};
 }
 
 /* Every row has the same requirements, in the same order. */

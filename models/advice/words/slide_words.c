@@ -44,7 +44,8 @@ static const char *purpose_words(struct sim_arena *arena, const struct ha_summar
     return "";
 }
 
-/* If no designs are compared, a first step that is no free fix is the decision. */
+/* If no designs are compared, a first step that is no free fix is the decision. So
+ * is a step that the run was too short to try, and that no row counts. */
 const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary *s,
                             const char *remedy, const char *design)
 {
@@ -53,12 +54,12 @@ const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary
     uint32_t n = s->n_fixes;
 
     SIM_CHECK(d->named.n > 0);
-    if (lead == NULL && n > 0 &&
-        (d->named.step[0]->finding == NULL ||
+    if (lead == NULL &&
+        (n == 0 || d->named.step[0]->finding == NULL ||
          d->named.step[0]->usd_month >= HA_LEAST_USD ||
          d->named.step[0] == d->by_hand || ha_is_resized(d, s->recommended->row))) {
         lead = d->named.step[0]->name;
-        n--;
+        n -= n > 0;
     }
     const char *fixes = TEXT("make %u fix%s", n, n == 1 ? "" : "es");
 
@@ -243,11 +244,12 @@ const char *ha_downtime_meaning(struct sim_arena *arena, const struct ha_summary
     if (design->measures_requests) {
         return TEXT("The share of the requests to %s that fail, as time.", s->subject);
     }
-    if (!design->has_control_plane) {
+    if (f->target->has_design && !design->has_control_plane) {
         return TEXT("Any time in which %s, or something that it needs, is down.",
                     s->subject);
     }
-    return f->focus == 0
+    return f->target->has_design && f->focus == 0
                ? "The API does not answer. That alone stops no running workload."
-               : TEXT("Any time with %s.", ha_service_words(ha_focus(f)->name));
+               : TEXT("Any time in this state: %s.",
+                      ha_service_words(ha_focus(f)->name));
 }

@@ -37,9 +37,14 @@ slide() {
 
 @test "a deck without changes has the Option on its last slide" {
     nines compare --control-plane k3s --nodes 3 --replicas 3,5 --zones 1 --catalog on-prem "${quick[@]}"
-    out_has "Option "
     [ ! -e "$t/changes.pdf" ]
-    slide basis | grep 'Option .* zones'
+    slide basis | grep 'Option 5 nodes .* would also stay up if a node fails in a drain'
+}
+
+@test "a run that is too short to try a fix has that fix as its title" {
+    nines run configs/designs/guide.yaml --service dns --years 1 --method crude --charts "$t"
+    slide summary | grep -F "Let the control plane's PDB allow drains"
+    slide basis | grep -F 'Any time in this state: DNS down.'
 }
 
 @test "the command of a report keeps its amounts, and no path of its output" {
