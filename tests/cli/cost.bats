@@ -80,11 +80,11 @@ EOF
 
 @test "a site costs its price while it has a machine" {
     rooms '[{zone: colo, price: 900/month}]'
-    nines compare -f "$rooms" --vary zones=2,3 --years 2 -o json
+    nines compare -f "$rooms" --vary zones=2,3 --years 2 --method crude -o json
     [ "$(jq -c '[.designs[].design.cost_usd_per_month | .sites, .host | . * 1]' \
         "$BATS_TEST_TMPDIR/out")" = "[0,750,900,1650]" ]
     out_has 'the site \"colo\" has no effect'
-    nines run -f "$rooms" --years 2 -v
+    nines run -f "$rooms" --years 2 --method crude -v
     out_has '$1,651'
     echo 'sites: [{zone: c, price: 1/h}]' >>"$host"
     [ "$(costs --set-for "big:$requests.cpu=2")" = "25 8 1080.5
@@ -122,7 +122,7 @@ spreads() {
 @test "the screen says when the cost omits pods without requests" {
     file web.yaml <<<'{apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
   spec: {replicas: 2, template: {spec: {containers: [{name: c, image: web}]}}}}'
-    local run=(compare "$BATS_TEST_TMPDIR/web.yaml" -f "$host" --replicas '2,3' --years 2)
+    local run=(compare "$BATS_TEST_TMPDIR/web.yaml" -f "$host" --replicas '2,3' --years 2 --method crude)
 
     nines "${run[@]}"
     tr -s '\n ' ' ' <<<"$out" | grep 'Cost omits pods without resource requests'

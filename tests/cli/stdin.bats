@@ -15,7 +15,7 @@ nines() { "${NINES:-build/nines}" "$@"; }
 }
 
 @test "several designs are made of one standard input" {
-    run bash -c '"${NINES:-build/nines}" compare -f - --replicas 1,3 --years 2 \
+    run bash -c '"${NINES:-build/nines}" compare -f - --replicas 1,3 --years 2 --method crude \
                  --fail-on never --progress none -o json \
                  < configs/designs/guide-corrected.yaml 2>/dev/null |
                  jq -r ".. | .name? // empty" | sort -u'
@@ -46,7 +46,7 @@ nines() { "${NINES:-build/nines}" "$@"; }
 
 @test "a pipe is the host of every design of a comparison" {
     run bash -c '"${NINES:-build/nines}" compare configs/designs/guide-corrected.yaml \
-                 -f <(cat configs/hosts/one-zone.yaml) --replicas 1,3 --years 2 \
+                 -f <(cat configs/hosts/one-zone.yaml) --replicas 1,3 --years 2 --method crude \
                  --fail-on never --progress none -o json | grep -c "1 zone, "'
     [ "$output" -eq 2 ]
 }

@@ -236,7 +236,7 @@ END
 @test "a spread tolerates no region outage, the head explains exit code 4, and -v repeats no line" {
     echo 'controlPlane: {statefulSet: {highAvailability: {replicas: 3}},
       backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}}}' | file ha.yaml
-    nines compare "$BATS_TEST_TMPDIR/ha.yaml" --regions one,cold --survive region --precision 20% -v
+    nines compare "$BATS_TEST_TMPDIR/ha.yaml" --regions one,cold --survive region --years 2 --method crude -v
     expect_code 4
     [[ $(head_text) == *'without them, no compared design is sure to meet it'* ]]
     grep 'Spread etcd over the zones .*, to tolerate a zone outage' <<<"$out"

@@ -253,7 +253,7 @@ k0s() {
 }
 
 @test "a server without its quorum waits for the other node, and not for its own start" {
-    nines run --control-plane k3s --nodes 2 --zones 1 --catalog on-prem --precision 30% -j 1 \
+    nines run --control-plane k3s --nodes 2 --zones 1 --catalog on-prem --years 2 --method crude -j 1 \
         --charts "$BATS_TEST_TMPDIR/charts"
     grep -q '<text.*node recovery' "$BATS_TEST_TMPDIR/charts/failover.svg"
 }

@@ -64,9 +64,9 @@ holds() {
 
 @test "five members in one zone tolerate a failure during a drain, but no zone outage" {
     file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a], nodePools: [{name: main, count: 6}]}'
-    nines run "$(members 5)" -f "$BATS_TEST_TMPDIR/host.yaml" --survive drain --years 2
+    nines run "$(members 5)" -f "$BATS_TEST_TMPDIR/host.yaml" --survive drain --years 2 --method crude
     expect_code 0
-    nines run "$(members 5)" -f "$BATS_TEST_TMPDIR/host.yaml" --survive zone,drain --years 2
+    nines run "$(members 5)" -f "$BATS_TEST_TMPDIR/host.yaml" --survive zone,drain --years 2 --method crude
     expect_code 3
 }
 
@@ -89,14 +89,14 @@ holds() {
 }
 
 @test "while it is open how many pods a store needs, the table is for a majority and no number is named" {
-    nines compare "$(ledger)" --replicas 3,5 --years 2 --export "json=$BATS_TEST_TMPDIR/open.json"
+    nines compare "$(ledger)" --replicas 3,5 --years 2 --method crude --export "json=$BATS_TEST_TMPDIR/open.json"
     expect_code 0
     head -1 <<<"$out" | grep -F 'first settle whether ledger needs a majority'
     refute grep '^>' <<<"$out"
     jq -e '.advice | .rule == "no-recommendation" and (.summary.rows | all(.recommended | not)
         and (first.if_a_node_fails_in_a_drain.stays_up | not) and last.if_a_node_fails_in_a_drain.stays_up)' \
         "$BATS_TEST_TMPDIR/open.json"
-    nines compare "$(ledger)" --replicas 3,5 --years 2 --set workloads.ledger.behaviour=quorum -o json
+    nines compare "$(ledger)" --replicas 3,5 --years 2 --method crude --set workloads.ledger.behaviour=quorum -o json
     is '.advice | .rule != "no-recommendation" and any(.summary.rows[]; .recommended)'
 }
 

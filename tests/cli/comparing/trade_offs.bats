@@ -20,7 +20,7 @@ load ../application_helpers
 }
 
 @test "a recommended design that raises an outage risk says so" {
-    nines compare "$zk" --set StatefulSet/zk.spec.replicas=5 --replicas 3,5 --survive none
+    nines compare "$zk" --set StatefulSet/zk.spec.replicas=5 --replicas 3,5 --survive none --years 2 --method crude
     expect_code 0
     tr -s ' \n' ' ' <<<"$out" | grep 'raises the outage risk during a drain from 0% to'
 }
@@ -53,7 +53,7 @@ load ../application_helpers
 @test "a varied assumption gives no patch" {
     pods Deployment api 3 'containers: [{name: a, image: api}]' >"$BATS_TEST_TMPDIR/api.yaml"
     cp "$BATS_TEST_TMPDIR"/{api,old}.yaml
-    nines compare "$BATS_TEST_TMPDIR/api.yaml" --vary workloads.api.needs=1,2 --years 5 --fix --write
+    nines compare "$BATS_TEST_TMPDIR/api.yaml" --vary workloads.api.needs=1,2 --years 2 --method crude --fix --write
     expect_code 0
     err_has 'no patch, because the rows differ in an assumption'
     cmp "$BATS_TEST_TMPDIR"/{api,old}.yaml

@@ -129,11 +129,11 @@ YAML
     local m=$BATS_TEST_TMPDIR/m.yaml
     { deployment shop nginx && deployment dns nginx && echo --- &&
         cat tests/data/readers/manifests/vcluster-without-secret.yaml; } >"$m"
-    nines run "$m" --years 1
+    nines run "$m" --years 1 --method crude
     expect_code 2
     err_has "--service NAME"
     for name in shop dns; do
-        nines run "$m" --service $name --years 1 -o json
+        nines run "$m" --service $name --years 1 --method crude -o json
         expect_code 0
         jq -e '.design.kind == "application"' <<<"$out"
     done
@@ -157,7 +157,7 @@ YAML
 
 @test "a database in the cluster is not passed as an external one" {
     local k3s=tests/data/readers/manifests/k3s-on-mysql.yaml m=$BATS_TEST_TMPDIR/m.yaml
-    local gate=(--survive node --years 1 -q) address
+    local gate=(--survive node --years 1 --method crude -q) address
 
     for address in 'mysql://tcp(db:3306)/k3s' 'postgres://k3s:p%40ss@db/k3s' \
         'postgres://k3s@db.data.svc:5432/k3s'; do

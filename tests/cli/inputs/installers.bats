@@ -518,9 +518,9 @@ nodes:
 END
     }
     cluster ''
-    nines run "$BATS_TEST_TMPDIR/talconfig.yaml" --survive node --years 1
+    nines run "$BATS_TEST_TMPDIR/talconfig.yaml" --survive node --years 1 --method crude
     expect_code 3
     cluster ', networkInterfaces: [{interface: eth0, vip: {ip: 10.0.0.9}}]'
-    nines run "$BATS_TEST_TMPDIR/talconfig.yaml" --survive node --years 1
+    nines run "$BATS_TEST_TMPDIR/talconfig.yaml" --survive node --years 1 --method crude
     expect_code 0
 }
