@@ -28,6 +28,9 @@ if (in_deck) { name = "slides"; forms = "pdf" }
 paper_height = in_deck ? 540 : height
 close = in_deck ? "" : "unset output"
 
+# A PNG is this many times as wide as the SVG.
+if (!exists("png_zoom")) { png_zoom = 2 }
+
 # `eval open(form)` before each plot, and `eval close` after it. A font size means pixels of
 # the SVG in all forms.
 # A file that stands alone has a background; a chart in the report has that of the page.
@@ -36,7 +39,8 @@ open(form) = (form eq "svg" ? \
         sprintf("set terminal svg size %d,%d dynamic %s name '%s'", width, height, font, name) : \
     form eq "png" ? \
         sprintf("set terminal pngcairo size %d,%d %s fontscale %g linewidth 2 pointscale 2", \
-                2 * width, 2 * height, font, 1.5 * font_scale) : \
+                int(png_zoom * width), int(png_zoom * height), font, \
+                0.75 * png_zoom * font_scale) : \
         sprintf("set terminal pdfcairo size %gin,%gin %s fontscale %g linewidth 2", \
                 (width + 0.1) / 72, (paper_height + 0.1) / 72, font, 0.75 * font_scale)) \
     . sprintf("; set output '%s.%s'", name, form)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # nines compare --charts: pictures for slides, with what is needed to draw them again.
 
+export full_size=1
 load helpers
 
 setup_file() {

@@ -14,6 +14,12 @@ schemas=configs/schema
 export LC_ALL=C
 unset NO_COLOR COLUMNS
 
+# Compressing the PNG files takes most of a deck's time, and the tests read its SVG and PDF.
+# So each PNG is a thumbnail, unless a file of tests sets full_size before it loads this one.
+if [ -z "${full_size:-}${REAL_GNUPLOT:-}" ] && REAL_GNUPLOT=$(command -v gnuplot); then
+    export REAL_GNUPLOT PATH=${BASH_SOURCE[0]%/*}/thumbnails:$PATH
+fi
+
 # Runs the program as "nines"; stdout, stderr and the exit code are kept apart.
 nines() {
     (exec -a nines "$NINES" "$@") >"$BATS_TEST_TMPDIR/out" 2>"$BATS_TEST_TMPDIR/err" && code=0 || code=$?

@@ -3,6 +3,7 @@
 # One whole example of each use in the README. `make test` runs them, however long they take.
 # shellcheck disable=SC2154 # helpers.bash sets out
 
+export full_size=1
 load helpers
 
 setup() {

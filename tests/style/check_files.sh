@@ -32,7 +32,7 @@ for file in "$@"; do
     *.[ch]) c_files+=("$file") ;;
     tests/*.py) python_files+=("$file") ;;
     *.py) python_files+=("$file") typed_files+=("$file") ;;
-    *.sh | *.bash | *.bats | .ci/run) shell_files+=("$file") ;;
+    *.sh | *.bash | *.bats | .ci/run | */gnuplot) shell_files+=("$file") ;;
     esac
 done
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The scripts that choose and order the tests, and the cache of clang-tidy.
+# The scripts that choose and order the tests, their gnuplot, and the cache of clang-tidy.
 
 load ../helpers
 
@@ -36,6 +36,18 @@ suite() {
     printf '%s\n' 'b.bats one' ' 50.0 c.bats one' ' 30.0 d.bats one' ' 30.0 d.bats two' >slow.txt
     [ "$(SLOW_TESTS=1 ./choose.py --order {a,b,c,d}.bats | xargs)" = "d.bats c.bats b.bats a.bats" ]
     [ "$(./choose.py --order {c,b,a}.bats | xargs)" = "a.bats b.bats c.bats" ]
+}
+
+@test "the tests' gnuplot draws a smaller PNG, and changes no other file" {
+    cd "$root"
+    t=$BATS_TEST_TMPDIR
+    question=(run tests/data/systems/stress.json --years 50 --reproducible -j 1 --charts)
+    "$NINES" "${question[@]}" "$t/small"
+    PATH=${REAL_GNUPLOT%/*} "$NINES" "${question[@]}" "$t/full"
+    diff -r -x '*.png' "$t/small" "$t/full"
+    for png in "$t"/small/*.png; do
+        [ "$(od -An -j16 -N4 -tu4 --endian=big "$png" | xargs)" = 192 ]
+    done
 }
 
 # Enters a project whose one finding a comment hides. The real clang-tidy logs its calls.
