@@ -8,6 +8,10 @@
 release-check: ## the whole check before a release; goes on after a failure, and ends with a table
 	@JOBS=$(JOBS) tests/release/check.sh tests/release/parts.txt
 
+.PHONY: deps-cache
+deps-cache:
+	$(call need,ccache)
+
 check: export WERROR := -Werror
 check: export TIDY_NODES := 225000
 check: deps-check ## the analyser and the sanitizers, deeper than in CI, and the files that CI exempts
