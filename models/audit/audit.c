@@ -209,9 +209,8 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
         row->is_unplaced = ha_lint_is_unplaced(lint);
         row->shape = ha_audit_shape_of(a, row, &row->request, lint, false);
         c.own.drilled = &row->shape->busy;
-        c.required = row->demand.survive;
     }
-    row->input = ha_input_evidence_of(&a->arena, &c);
+    row->input = ha_drilled_evidence_of(&a->arena, c, row->demand.survive);
     read_workloads(a, row, lint);
     for (uint32_t i = 0; i < lint->n; i++) {
         if (row->is_guest || row->workload[lint->finding[i].workload].is_needed) {

@@ -116,6 +116,12 @@ static enum ha_verdict verdict_for(enum ha_reason reason)
     return reason < HA_REASON_UNREAD ? HA_SLO_MISSED : HA_SLO_OPEN;
 }
 
+static unsigned losses_of(struct ha_tolerance needed)
+{
+    return (needed.loss >= HA_SURVIVES_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE) |
+           (needed.has_drain ? HA_LOSE_NODE_IN_DRAIN : 0);
+}
+
 static void judge_failures(struct ha_tolerance needed, const struct ha_evidence *e,
                            struct ha_judgement *j)
 {
@@ -125,9 +131,7 @@ static void judge_failures(struct ha_tolerance needed, const struct ha_evidence 
     const bool is_lucky_drain = needed.has_drain && input->drain_luck != NULL;
     const bool is_lucky =
         is_lucky_drain || ha_assured(needed.loss, input->luck) < needed.loss;
-    const unsigned losses =
-        (needed.loss >= HA_SURVIVES_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE) |
-        (needed.has_drain ? HA_LOSE_NODE_IN_DRAIN : 0);
+    const unsigned losses = losses_of(needed);
 
     /* A trace and an audit bring their own drills, which show only outages. */
     if (ha_assured(needed.loss, input->syncing) < needed.loss && own == HA_SLO_MET) {
@@ -235,61 +239,34 @@ static struct ha_objection find_luck(struct sim_arena *arena,
     return (struct ha_objection){HA_SURVIVES_NONE, NULL};
 }
 
-/* The user has not written this design, so its faults are not printed. */
-static bool load_quietly(const struct ha_design_request *request, struct ha_target *out)
+/* Notes which losses need drills on partly full nodes, and the luck that such drills
+ * have shown. They took the service down in the losses `down`. */
+static void find_busy_luck(struct sim_arena *arena, const struct ha_lint *lint,
+                           unsigned down, struct ha_input_evidence *e)
 {
-    ha_fault_listener *listener = ha_fault_listen(NULL);
-    struct sim_err ignored;
-    const int rc = ha_target_load(request, out, &ignored);
+    const struct ha_workload *on_nodes = lint->loose_node[lint->judged];
+    const struct ha_workload *in_zones = lint->loose[lint->judged];
+    const struct ha_workload *in_drain = lint->loose_drain[lint->judged];
 
-    ha_fault_listen(listener);
-    return rc == 0;
-}
-
-/* Does this loss take the service down on partly full nodes? If the pods do not even
- * fit beside that load, the real nodes cannot have it. */
-static bool fails_when_busy(struct sim_arena *arena, const struct ha_case *c,
-                            enum ha_loss_kind kind)
-{
-    struct ha_drilled fresh = {.knows_zones = false};
-    struct ha_drilled *known = c->own.drilled != NULL ? c->own.drilled : &fresh;
-    struct ha_design_request request = c->own.target->request;
-    struct ha_survival_request drills = ha_survival_default(kind);
-    struct ha_target busy;
-
-    ha_request_add(&request, arena, BUSY_NODES);
-    request.may_not_fit = false;
-    drills.ends_at_down = drills.skips_outside = true;
-    drills.stop = c->stop;
-    if ((known->busy_known & kind) == 0 && load_quietly(&request, &busy)) {
-        known->busy_down |=
-            ha_placements_down(&busy, c->service, drills) > 0 ? kind : 0;
-        ha_target_release(&busy);
+    if (in_zones != NULL && e->luck.failure == HA_SURVIVES_NONE) {
+        e->loose_losses |= HA_LOSE_ZONES;
+        if ((down & HA_LOSE_ZONES) != 0) {
+            e->luck.failure = HA_SURVIVES_ZONE;
+            e->luck.why = sim_arena_printf(arena, ZONE_LUCK IF_BUSY, in_zones->title);
+        }
     }
-    known->busy_known |= kind;
-    return (known->busy_down & kind) != 0;
-}
-
-/* Adds the luck that only the drills on partly full nodes show. */
-static void find_busy_luck(struct sim_arena *arena, const struct ha_case *c,
-                           const struct ha_lint *lint, struct ha_input_evidence *e)
-{
-    const bool is_zone = c->required.loss >= HA_SURVIVES_ZONE;
-    const enum ha_survives failure = is_zone ? HA_SURVIVES_ZONE : c->required.loss;
-    const struct ha_workload *w =
-        (is_zone ? lint->loose : lint->loose_node)[lint->judged];
-
-    if (w != NULL && failure > HA_SURVIVES_NONE &&
-        ha_assured(failure, e->luck) == failure &&
-        fails_when_busy(arena, c, is_zone ? HA_LOSE_ZONES : HA_LOSE_NODE)) {
-        e->luck.failure = failure;
-        e->luck.why = sim_arena_printf(
-            arena, is_zone ? ZONE_LUCK IF_BUSY : NODE_LUCK IF_BUSY, w->title);
+    if (on_nodes != NULL && e->luck.failure != HA_SURVIVES_NODE) {
+        e->loose_losses |= HA_LOSE_NODE;
+        if ((down & HA_LOSE_NODE) != 0) {
+            e->luck.failure = HA_SURVIVES_NODE;
+            e->luck.why = sim_arena_printf(arena, NODE_LUCK IF_BUSY, on_nodes->title);
+        }
     }
-    w = lint->loose_drain[lint->judged];
-    if (w != NULL && c->required.has_drain && e->drain_luck == NULL &&
-        fails_when_busy(arena, c, HA_LOSE_NODE_IN_DRAIN)) {
-        e->drain_luck = sim_arena_printf(arena, NODE_LUCK IF_BUSY, w->title);
+    if (in_drain != NULL && e->drain_luck == NULL) {
+        e->loose_losses |= HA_LOSE_NODE_IN_DRAIN;
+        if ((down & HA_LOSE_NODE_IN_DRAIN) != 0) {
+            e->drain_luck = sim_arena_printf(arena, NODE_LUCK IF_BUSY, in_drain->title);
+        }
     }
 }
 
@@ -408,7 +385,8 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
             e.drain_luck = sim_arena_printf(arena, NODE_LUCK,
                                             lint->lucky_drain[lint->judged]->title);
         }
-        find_busy_luck(arena, c, lint, &e);
+        find_busy_luck(arena, lint,
+                       c->own.drilled != NULL ? c->own.drilled->busy_down : 0, &e);
     }
     if (e.pods.why != NULL) {
         e.today.failure =
@@ -419,6 +397,60 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
         e.drain_today = sim_arena_printf(arena, "today, %s", e.pods_in_drain.why);
     }
     sim_arena_clear(&scratch);
+    return e;
+}
+
+/* ---- the drills on partly full nodes ---- */
+
+/* The user has not written this design, so its faults are not printed. */
+static bool load_quietly(const struct ha_design_request *request, struct ha_target *out)
+{
+    ha_fault_listener *listener = ha_fault_listen(NULL);
+    struct sim_err ignored;
+    const int rc = ha_target_load(request, out, &ignored);
+
+    ha_fault_listen(listener);
+    return rc == 0;
+}
+
+/* If the pods do not even fit beside that load, the real nodes cannot have it. */
+static bool fails_when_busy(struct sim_arena *arena, const struct ha_case *c,
+                            unsigned kind)
+{
+    struct ha_design_request request = c->own.target->request;
+    struct ha_survival_request drills = ha_survival_default(kind);
+    struct ha_target busy;
+    bool fails = false;
+
+    ha_request_add(&request, arena, BUSY_NODES);
+    request.may_not_fit = false;
+    drills.ends_at_down = drills.skips_outside = true;
+    drills.stop = c->stop;
+    if (load_quietly(&request, &busy)) {
+        fails = ha_placements_down(&busy, c->service, drills) > 0;
+        ha_target_release(&busy);
+    }
+    return fails;
+}
+
+struct ha_input_evidence ha_drilled_evidence_of(struct sim_arena *arena,
+                                                struct ha_case c,
+                                                struct ha_tolerance needed)
+{
+    struct ha_drilled fresh = {.knows_zones = false};
+    struct ha_input_evidence e = ha_input_evidence_of(arena, &c);
+    const unsigned due =
+        needed.loss > HA_SURVIVES_NONE ? losses_of(needed) & e.loose_losses : 0;
+
+    c.own.drilled = c.own.drilled != NULL ? c.own.drilled : &fresh;
+    for (unsigned kind = HA_LOSE_NODE; kind <= HA_LOSE_ZONES; kind *= 2) {
+        if ((kind & due & ~c.own.drilled->busy_known) != 0 &&
+            fails_when_busy(arena, &c, kind)) {
+            c.own.drilled->busy_down |= kind;
+            e = ha_input_evidence_of(arena, &c);
+        }
+    }
+    c.own.drilled->busy_known |= due;
     return e;
 }
 
@@ -474,13 +506,9 @@ struct ha_judgement ha_judge_design(struct sim_arena *arena,
                                     const struct ha_case *c)
 {
     const struct ha_target *target = c->own.target;
-    struct ha_case asked = *c;
-
-    asked.required = demand->survive;
-
     struct ha_evidence e = {
         .own = drill(c, c->own, demand->survive),
-        .input = ha_input_evidence_of(arena, &asked),
+        .input = ha_drilled_evidence_of(arena, *c, demand->survive),
         .lacks_recovery = !ha_recovery_meets(&target->recovery, &demand->recovery)};
 
     if (target->design.n_guesses == 0) {

@@ -86,9 +86,6 @@ struct ha_case {
     const char *service;
     /* The namespace of a virtual cluster that is known to be running, or NULL. */
     const char *space;
-    /* For ha_input_evidence_of: the failures that are also drilled on partly full
-     * nodes, if the load is unknown and no hard rule spreads the pods. */
-    struct ha_tolerance required;
     const volatile sig_atomic_t *stop;
 };
 
@@ -136,6 +133,9 @@ struct ha_input_evidence {
     /* The failures that take down a system outside the cluster, as bits of enum
      * ha_loss_kind. */
     unsigned outside_losses;
+    /* Likewise those that must also be drilled on partly full nodes, because the load
+     * is unknown and no hard rule spreads the pods. */
+    unsigned loose_losses;
     /* What the running Pods show about single failures, and about a node failure during
      * a drain. */
     struct ha_today pods, pods_in_drain;
@@ -175,6 +175,12 @@ struct ha_evidence {
  * arena, so it may outlive the design. */
 struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
                                               const struct ha_case *c);
+
+/* Likewise, but it first drills the needed ones of `loose_losses`. Their result stays
+ * in own.drilled, where ha_input_evidence_of finds it from then on. */
+struct ha_input_evidence ha_drilled_evidence_of(struct sim_arena *arena,
+                                                struct ha_case c,
+                                                struct ha_tolerance needed);
 
 struct ha_judgement ha_judge(const struct ha_requirements *demand,
                              const struct ha_evidence *evidence);

@@ -87,7 +87,7 @@ static bool is_tied_to_zone(const struct ha_storage_class *class)
     const char *zone = ha_driver_parameter(ha_yaml_get(class->object, "parameters"),
                                            "availability|zone|zones|zoneId");
 
-    for (uint32_t i = 0; i < ha_yaml_count(rules); i++) {
+    for (uint32_t i = 0; rules != NULL && i < ha_yaml_count(rules); i++) {
         if (strstr(ha_yaml_text_at(rules->item[i], "key"), "zone") != NULL &&
             ha_yaml_count(ha_yaml_get(rules->item[i], "values")) == 1) {
             return class->is_immediate || !ha_storage_is_zonal(class->provisioner);

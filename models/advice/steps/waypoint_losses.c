@@ -97,14 +97,17 @@ struct ha_case ha_waypoint_case(struct ha_waypoint *w)
         .stop = w->owner->runner.study.stop};
 }
 
+static struct ha_case own_case(const struct ha_waypoint *w)
+{
+    return (struct ha_case){.own = {w->variant.target, &w->twin->drilled, HA_SLO_OPEN},
+                            .lint = &w->lint,
+                            .service = w->owner->runner.service,
+                            .stop = w->owner->runner.study.stop};
+}
+
 struct ha_input_evidence ha_waypoint_evidence(const struct ha_waypoint *w)
 {
-    const struct ha_case c = {
-        .own = {w->variant.target, &w->twin->drilled, HA_SLO_OPEN},
-        .lint = &w->lint,
-        .service = w->owner->runner.service,
-        .required = w->owner->required,
-        .stop = w->owner->runner.study.stop};
+    const struct ha_case c = own_case(w);
 
     return ha_input_evidence_of(&w->owner->arena, &c);
 }
@@ -116,11 +119,16 @@ const struct ha_workload *ha_waypoint_luck(const struct ha_waypoint *w)
                : NULL;
 }
 
+static struct ha_input_evidence drill_evidence(const struct ha_waypoint *w)
+{
+    return ha_drilled_evidence_of(&w->owner->arena, own_case(w), w->owner->required);
+}
+
 enum ha_survives ha_waypoint_assures(struct ha_waypoints *all, struct ha_waypoint *w)
 {
     const enum ha_survives drilled = ha_waypoint_survives(all, w);
 
-    return w->lint.design != NULL ? ha_assured(drilled, ha_waypoint_evidence(w).luck)
+    return w->lint.design != NULL ? ha_assured(drilled, drill_evidence(w).luck)
                                   : drilled;
 }
 
@@ -153,7 +161,7 @@ static bool assures(struct ha_waypoints *all, struct ha_waypoint *w,
     bool does = w->variant.refusal == NULL && reading[1]->variant.refusal == NULL;
 
     if (does && w->lint.design != NULL) {
-        const struct ha_input_evidence input = ha_waypoint_evidence(w);
+        const struct ha_input_evidence input = drill_evidence(w);
 
         does = failure.has_drain ? input.drain_luck == NULL
                                  : ha_assured(failure.loss, input.luck) == failure.loss;

@@ -35,6 +35,13 @@ web() {
     says "not assured"
 }
 
+@test "a node failure during a drain is also drilled on partly full nodes" {
+    host one a 5
+    web 3
+    ends 0 "$t/web.yaml" -f "$t/one.yaml" --survive drain --set host.usage=0%
+    ends 4 "$t/web.yaml" -f "$t/one.yaml" --survive drain
+}
+
 @test "the order of the zones changes no verdict" {
     tests/laws/zone_order.py "$NINES" 1 4
 }
