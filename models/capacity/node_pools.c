@@ -366,6 +366,14 @@ static void find_remainders(struct ha_pool_use *use, const struct ha_fleet *f,
     }
 }
 
+static void note_type(struct ha_pool_use *use, struct sim_arena *arena,
+                      const char *type)
+{
+    if (use->type == NULL || strcmp(use->type, type) != 0) {
+        use->type = use->type == NULL ? sim_arena_strdup(arena, type) : "mixed";
+    }
+}
+
 struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
                                      const struct ha_pools *pools, struct ha_fleet *f)
 {
@@ -379,9 +387,11 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
 
     for (uint32_t n = 0, i = 0; n < host->n_nodes; n++) {
         const uint32_t group = host->node[n].group; /* Its nodes are alike. */
-        const bool repeats = n > 0 && group != 0 && group == host->node[n - 1].group;
 
-        i = repeats ? i : ha_pools_find(pools, &host->node[n]);
+        if (n == 0 || group == 0 || group != host->node[n - 1].group) {
+            i = ha_pools_find(pools, &host->node[n]);
+            note_type(&use[i], arena, ha_node_type_words(&f->arena, &host->node[n]));
+        }
         leader[n] = i < pools->n ? pools->pool[i].leader : i;
         use[i].n_nodes += n < f->n_nodes;
         if (n < f->n_nodes && !ha_node_is_dedicated(&host->node[n])) {
@@ -389,12 +399,6 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
             use[i].usd_month += host->node[n].price_usd_month;
             use[i].guessed_usd_month +=
                 host->node[n].is_price_estimate ? host->node[n].price_usd_month : 0;
-        }
-        const char *type =
-            repeats ? use[i].type : ha_node_type_words(&f->arena, &host->node[n]);
-
-        if (use[i].type == NULL || strcmp(use[i].type, type) != 0) {
-            use[i].type = use[i].type == NULL ? sim_arena_strdup(arena, type) : "mixed";
         }
         use[i].is_retyped = has_type && host->node[n].is_worker;
         use[i].is_stranded |= f->has_stranded[n];

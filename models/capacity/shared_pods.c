@@ -48,7 +48,8 @@ static bool count_pod(struct relations *r, struct ha_fleet *f,
     return !has_choice;
 }
 
-/* Without any pods, only the nodes tell which pools would share them. Tenants are not kept in a load pool. */
+/* Without any pods, only the nodes tell which pools would share them. Tenants are not
+ * kept in a load pool. */
 static void find_mates(struct relations *r, uint32_t own, bool has_pods,
                        bool has_tenants)
 {

@@ -8,7 +8,8 @@
  *
  *   open     Each node becomes a row. The rows are sorted into sets: set 0 has the
  *            workers, and each other pool (host_pools.c) has a set. What other pods
- *            request is summed for each set, or for each of its load pools (load_pools.c).
+ *            request is summed for each set, or for each of its load pools
+ *            (load_pools.c).
  *   change   host_what_if.c adds, removes and resizes rows.
  *   close    If a set has changed, its sum is spread over its nodes in proportion to
  *            their size. The load of a set without nodes goes to the workers. Then the
@@ -286,7 +287,8 @@ static void take_status(struct sim_arena *arena, struct ha_host_node *node,
     node->object = object;
 }
 
-/* Finds the room of each set, and hands the load of sets without nodes to the workers. */
+/* Finds the room of each set, and hands the load of sets without nodes to the
+ * workers. */
 static void find_rooms(struct ha_shaper *s)
 {
     struct ha_shared_load *heir = s->load; /* It belongs to workers that remain. */

@@ -193,8 +193,8 @@ struct ha_fleet_pod ha_fleet_resized(struct ha_fleet *f, struct ha_fleet_pod pod
 
 /* How far the cutting of pods into gaps has come. It begins as zeros. */
 struct ha_gaps {
-    /* By taint class: 0 if none of its pods has been cut. Otherwise the search for a gap
-     * goes on from this node, modulo the number of nodes. */
+    /* By taint class: 0 if none of its pods has been cut. Otherwise the search for a
+     * gap goes on from this node, modulo the number of nodes. */
     uint32_t last[HA_GAP_CLASSES];
     bool is_only[HA_GAP_CLASSES]; /* All other nodes of the class are full. */
     struct ha_fleet_pod part;     /* See ha_fleet_find_room. */

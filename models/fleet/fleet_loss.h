@@ -122,7 +122,8 @@ struct ha_reserves {
 };
 
 /* Plays the losses that decide the reserves up to `last`; the others are false. Without
- * `is_thorough`, it stops when a pool has no room, and leaves out control_loss. Lives in the fleet. */
+ * `is_thorough`, it stops when a pool has no room, and leaves out control_loss. Lives
+ * in the fleet. */
 struct ha_reserves ha_fleet_find_reserves(struct ha_fleet *fleet, enum ha_reserve last,
                                           bool is_thorough);
 

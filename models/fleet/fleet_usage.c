@@ -4,7 +4,9 @@
  *
  * The Pods of a dump are taken one by one, because a sum hides that a large pod fits
  * nowhere. Usage that is known only as a sum is cut into equal pods. DaemonSet pods
- * never move, so they remain their nodes' overhead. If neither the size nor the number of those pods matters, each node's sum stays one piece, which is far quicker to place.
+ * never move, so they remain their nodes' overhead. If neither the size nor the number
+ * of those pods matters, each node's sum stays one piece, which is far quicker to
+ * place.
  *
  * The fleet places its virtual clusters itself. Those that run today (`tenantsInUsage`)
  * would then count twice, so they are taken out of the usage first. If the dump shows

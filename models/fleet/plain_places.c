@@ -6,8 +6,9 @@
  * and scores the nodes.
  *
  * A pod that is only a part of a sum (`usage`) has no known rules. It stays in its
- * pool: on nodes with the taints and the fence (load_pools.h) of its own node. A Pod of a dump tries that pool
- * first, and then every node that its rules allow (listed_pods.h).
+ * pool: on nodes with the taints and the fence (load_pools.h) of its own node. A Pod of
+ * a dump tries that pool first, and then every node that its rules allow
+ * (listed_pods.h).
  *
  * kube-scheduler prefers the emptiest node, and takes any of several equally good
  * ones. So do these pods. Nothing is packed, because no real cluster packs.
