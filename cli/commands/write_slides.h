@@ -10,7 +10,8 @@
 struct cli_fleet_answer;
 
 /* Draws `capacity` for the decision of an answer, and `headroom` and `fleet` for the
- * load that its verdict is about. With is_last, no design follows, so it adds `basis`. */
+ * load that its verdict is about. With is_last, no design follows, so it also draws
+ * `basis`. */
 int cli_draw_nodes(const struct cli_fleet_answer *answer, bool is_last,
                    struct plot_deck *deck, struct sim_err *err);
 
