@@ -32,7 +32,7 @@ Test(design_drivers, parameters_decide_the_kind_and_the_doubt)
                 {"driver.longhorn.io", "numberOfReplicas", "${N}", HA_STORAGE_RBD,
                  HA_DOUBT_ONE_COPY},
                 {"linstor.csi.linbit.com", "linstor.csi.linbit.com/autoPlace", "2",
-                 HA_STORAGE_RBD, HA_DOUBT_NONE},
+                 HA_STORAGE_RBD, HA_DOUBT_TWO_COPIES},
                 {"pxd.portworx.com", "fs", "ext4", HA_STORAGE_RBD, HA_DOUBT_ONE_COPY},
                 {"cluster.local/local-path-provisioner", "nodePath", "/data",
                  HA_STORAGE_LOCAL, HA_DOUBT_NONE}};
