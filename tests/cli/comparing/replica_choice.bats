@@ -77,6 +77,8 @@ holds() {
     expect_code 3
     holds '.services[0] | .must_survive == "drain" and .verdict == "missed"'
     nines audit "$zk" --set StatefulSet/zk.spec.replicas=5 --survive drain --years 2 -o json
+    expect_code 4 # On partly full nodes, the two members of a zone can share a node.
+    nines audit "$zk" --set StatefulSet/zk.spec.replicas=5 --set host.usage=0% --survive drain --years 2 -o json
     is '.services[0].verdict == "met"'
 }
 
