@@ -7,6 +7,7 @@
  */
 #include "plots/changes_slide.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
@@ -62,6 +63,40 @@ static double second_x(const struct plot_chart *chart, const struct plot_changes
     return chart->margin + NUMBER_PX + fmin(fmax(text_px, 340), 460) + 3 * PLOT_PAD_PX;
 }
 
+/* Places row i of a schedule around the height y, and returns its height. With
+ * `has_headings`, it places those instead. The columns share the width equally, but the
+ * list of pools gets a larger part. */
+static double put_period(struct plot_chart *chart, const struct ha_capacity_table *t,
+                         ptrdiff_t i, double y, bool has_headings)
+{
+    const struct plot_font font = {.size = chart->text_px};
+    const bool has_pools = t->row->c->pools->n > 1;
+    const double part_px = (chart->width - 2 * chart->margin - PLOT_PAD_PX) /
+                           (t->n_columns + 2.0 + has_pools);
+    double x = chart->margin + PLOT_PAD_PX;
+    double height_px = 0;
+
+    for (uint32_t k = 0; k <= t->n_columns; k++) {
+        const char *heading = k > 0 ? t->column[k - 1].heading : t->heading;
+        const bool is_wide = heading == t->fullness_heading || k == t->n_columns;
+        const double width_px = part_px * (is_wide ? 1.5 : 1 + (k + 1 == t->n_columns));
+        const struct plot_lines lines =
+            plot_wrap(k > 0 ? t->column[k - 1].cell[i] : t->row[i].name, font,
+                      width_px - PLOT_PAD_PX, PLOT_MOST_LINES);
+
+        if (has_headings) {
+            plot_table_heading(
+                chart, x, PLOT_LEFT, width_px,
+                plot_words("%c%s", toupper((unsigned char)*heading), heading + 1).s);
+        } else {
+            plot_label_lines(chart, x, y, font, &lines);
+        }
+        height_px = fmax(height_px, lines.n * plot_line_px(font));
+        x += width_px;
+    }
+    return height_px - LEAST_GAP_PX + 2; /* So twelve months fit on one page. */
+}
+
 /* Places the texts of an item around the height y, and returns their height. A chart
  * without labels only measures. */
 static double put_texts(struct plot_chart *chart, const struct page *page,
@@ -84,6 +119,9 @@ static double put_texts(struct plot_chart *chart, const struct page *page,
         c->label != NULL && all->command == NULL ? CHART_BAD_INK : CHART_GOOD,
         PLOT_LEFT, true};
 
+    if (c->label == NULL && all->schedule != NULL) {
+        return put_period(chart, all->schedule, c - all->item, y, false);
+    }
     if (c->label == NULL || c == all->item + page->first || c[-1].label == NULL ||
         strcmp(c->label, c[-1].label) != 0) {
         plot_label(chart, chart->margin + PLOT_PAD_PX,
@@ -146,8 +184,10 @@ static const struct plot_change *put_rows(struct plot_chart *chart,
     for (; c < all->item + *page->end && c->label == NULL; c++) {
         has_second |= c->second != NULL;
     }
-    if (c > first) {
-        chart->top += HEADING_PX;
+    chart->top += c > first ? HEADING_PX : 0;
+    if (c > first && all->schedule != NULL) {
+        put_period(chart, all->schedule, 0, 0, true);
+    } else if (c > first) {
         plot_table_heading(chart, chart->margin + NUMBER_PX, PLOT_LEFT, chart->width,
                            all->heading[0]);
         plot_table_heading(chart, second_x(chart, all), PLOT_LEFT, chart->width,
@@ -194,14 +234,14 @@ static bool fill(const void *subject, struct plot_chart *chart)
                plot_words("%s%s", is_panel ? all->panel_title : all->title,
                           is_continued ? " (continued)" : "")
                    .s,
-               NULL);
+               page->first == 0 ? all->subtitle : NULL);
     plot_table_begin(chart);
 
     const uint32_t n_words = chart->n_words + plot_count_words(all->heading[0]) +
                              plot_count_words(all->heading[1]);
     double gap_px = choose_items(chart, page, n_words);
 
-    if (gap_px >= MOST_GAP_PX && all->command == NULL) {
+    if (gap_px >= MOST_GAP_PX && all->command == NULL && all->schedule == NULL) {
         chart->text_px = ROOMY_TEXT_PX;
         gap_px = choose_items(chart, page, n_words);
     }

@@ -5,6 +5,7 @@
 #define PLOT_CHANGES_SLIDE_H
 
 #include "plots/chart_files.h"
+#include "models/capacity/capacity_table.h"
 
 #define PLOT_MOST_CHANGES 128
 
@@ -22,6 +23,10 @@ struct plot_changes {
     const char *heading[2]; /* The second is shown only if a row has a second cell. */
     /* Only `basis` has these lines. They are drawn in place of its last item's text. */
     const struct plot_lines *command;
+    /* If this is not NULL, the rows are drawn from it, and their items only count
+     * words. */
+    const struct ha_capacity_table *schedule;
+    const char *subtitle; /* of the first page; may be NULL */
     bool is_backup; /* True if the chart is written, but is no page of the deck. */
     uint32_t n;
     /* True if the last item is an Option. If it would be alone on a page, it is left in

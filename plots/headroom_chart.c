@@ -63,14 +63,13 @@ static void put_words(const struct ha_capacity_decision *d, struct sim_arena *ar
     plot_title(chart, title,
                has_variant || c->n_tenants != (c->today.n_wanted > 0 ? 1 : 100) ? load.s
                                                                                 : NULL);
-    plot_foot(
-        chart,
-        plot_words("The bars show what pods can use%s.%s",
-                   ha_kept_free_words(arena, c->today.margin_frac),
-                   h->has_waiting_pods
-                       ? " The requests include pods that would wait for their node."
-                       : "")
-            .s);
+    plot_foot(chart,
+              plot_words("The bars show what pods can use%s.%s",
+                         ha_kept_free_words(arena, c->today.margin_frac),
+                         h->waiting > 0
+                             ? " The requests leave out pods that wait for their node."
+                             : "")
+                  .s);
 }
 
 static double x_of(const struct plot_chart *chart, const struct ha_pool_headroom *h,

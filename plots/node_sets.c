@@ -49,7 +49,7 @@ static struct plot_cell name_cell(const struct table *t, const struct ha_node_se
     struct ha_name name = plot_words("%s", s->name);
 
     if (s->role == HA_SET_OTHER && s->alternative == NULL) {
-        cell.note = "possible saving";
+        cell.note = s->size == t->d->saving ? "possible saving" : "needed for the load";
     }
     if (n_lines < 2 && cell.note != NULL) {
         name = plot_words("%s (%s)", s->name, cell.note);
@@ -65,7 +65,7 @@ static struct plot_cell name_cell(const struct table *t, const struct ha_node_se
 static const char *heading_of(const struct table *t, enum column k)
 {
     const char *heading[] = {
-        t->d->table.outcome.heading, "Nodes", t->d->figures->fullness_heading,
+        t->d->table.outcome.heading, "Nodes", t->d->table.fullness_heading,
         t->chart->shape == PLOT_PHONE ? "Cost/mo" : "Cost a month",
         t->d->table.row->alternative != NULL && t->d->subject != NULL ? "Whole cluster"
                                                                       : NULL};

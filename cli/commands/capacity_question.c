@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/console/cluster_flags.h"
 #include "cli/console/signals.h"
 #include "models/fleet/fleet_load.h"
 #include "models/readers/running_cluster.h"
@@ -46,9 +45,13 @@ add_variant(struct cli_capacity *q, struct ha_target *target, uint32_t n_targets
     struct ha_capacity_question *all = &q->answer.question;
     struct ha_fleet_variant *v = &all->variant[all->n_variants++];
 
-    *v = (struct ha_fleet_variant){
-        .target = target,
-        .request = {n_targets, target, {0}, &q->study, .is_plain = q->is_plain}};
+    *v = (struct ha_fleet_variant){.target = target,
+                                   .request = {n_targets,
+                                               target,
+                                               {0},
+                                               &q->study,
+                                               .is_plain = q->is_plain,
+                                               .survive = q->flags->survive}};
     return v;
 }
 
@@ -192,7 +195,7 @@ static void add_current(struct cli_capacity *q)
         v->is_current = v->is_implied = true;
         v->number = all->varies_type ? 0 : q->target->design.host.n_zones;
         v->title = all->varies_type
-                       ? all->new_type != NULL ? all->new_type : "today's type"
+                       ? ha_workers_type(q->arena, &q->target->design.host, false)
                        : ha_counted(q->arena, q->target->design.host.n_zones, "zone");
     }
 }
@@ -243,7 +246,11 @@ int cli_capacity_load(struct cli_capacity *q, struct sim_err *err)
                                       0,
                                       sim_arena_calloc(q->arena, HA_MOST_DESIGNS + 1,
                                                        sizeof(struct ha_fleet_variant)),
-                                      .new_type = cli_cluster_new_type()};
+                                      .new_type = NULL};
+    if (q->cluster != NULL && q->cluster->is_new) {
+        q->answer.question.new_type = q->cluster->type;
+        q->answer.question.assumes_zones = q->cluster->zones == NULL;
+    }
     if (q->vary.n > 0 || q->replicas != NULL) {
         return has_types
                    ? refuse_vary(

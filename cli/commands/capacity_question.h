@@ -15,6 +15,7 @@ struct cli_capacity {
     struct ha_target *target; /* the designs of the files, which share the host */
     bool are_rivals; /* Each design has the host to itself, and is an alternative. */
     bool is_plain;   /* There is no design: the host is sized for its own load. */
+    const struct cli_cluster *cluster; /* its flags; or NULL */
     struct cli_list vary;
     const char *replicas; /* "3,5,7", or NULL */
     bool wants_growth;    /* The loads around a single one are studied too. */

@@ -191,7 +191,7 @@ static int check(struct asked *a, struct sim_err *err)
     if (rc == 0 && a->fail_on == FAIL_ON_WORSE) {
         rc = ha_folder_check_new(a->words.item[0], a->words.item[1], err);
     }
-    rc = rc == 0 ? cli_fix_settle(&a->fix, &a->outputs, err) : rc;
+    rc = rc == 0 ? cli_fix_settle(&a->fix, &a->input, &a->outputs, err) : rc;
     if (rc == 0 && a->fix.wants_fix && a->stores.shard != NULL) {
         rc = sim_err_set(err, SIM_ERR_USAGE, "a shard has no fixes");
         sim_err_hint(err, "give --fix to the command with --merge");

@@ -12,12 +12,13 @@
 #include "cli/console/error.h"
 #include "cli/console/fleet_flags.h"
 #include "cli/console/given_files.h"
+#include "cli/console/new_cluster_flags.h"
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/fleet_view.h"
-#include "models/readers/running_cluster.h"
 #include "models/text/file.h"
+#include "models/text/shown_values.h"
 
 #define PRECISION 0.1 /* of one virtual cluster: several may be simulated */
 
@@ -25,7 +26,7 @@ static const struct cli_usage usage = {
     .name = "fleet",
     .synopsis = "nines fleet [FILE]... [-f FILE]... [flags]",
     .brief = "nodes|node-type|zones|usage|requests|file|tenants|growth|node-sizes|"
-             "charts|verbose",
+             "survive|charts|verbose",
     .about =
         "How many nodes a cluster needs to tolerate a zone outage, and by when: for\n"
         "many virtual clusters or, without a design, for its own load.",
@@ -55,12 +56,29 @@ struct asked {
     struct cli_talk talk;
     struct cli_fleet_flags fleet;
     struct cli_list vary;
-    const char *replicas;
+    const char *replicas, *survive;
     struct sim_arena arena; /* settings made from flags, and the growth */
     const char *charts;
     struct cli_outputs outputs;
     bool is_plain; /* no design: the host is sized for its own load */
 };
+
+static int read_survive(struct asked *a, char **argv)
+{
+    struct sim_err err;
+
+    if (ha_is_among(a->survive, "node|zone")) {
+        a->fleet.survive = *a->survive == 'n' ? HA_RESERVE_NODE : HA_RESERVE_ZONE;
+        return CLI_PARSED;
+    }
+    sim_err_set(&err, SIM_ERR_USAGE, "--survive: \"%.60s\" is not node or zone",
+                a->survive);
+    sim_err_hint(&err, "for example: nines%s --survive %s%s",
+                 cli_other_arguments(&a->arena, argv, "--survive", NULL),
+                 strstr(a->survive, "zone") != NULL ? "zone" : "node",
+                 strstr(a->survive, "drain") != NULL ? " --set host.spareNodes=2" : "");
+    return cli_fail(&err);
+}
 
 static int parse(int argc, char **argv, struct asked *a)
 {
@@ -69,6 +87,8 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "service", CLI_OPT_TEXT, &a->designs.input.service, "NAME", NULL,
          "of an application or a dump: the service to judge"},
         CLI_ROWS_FLEET(&a->fleet),
+        {0, "survive", CLI_OPT_TEXT, &a->survive, "LOSS", "node|zone",
+         "failure to size for (default: zone, if there are several)"},
         {0, "replicas", CLI_OPT_TEXT, &a->replicas, "[NAME=]3,5,7", NULL,
          "a row for each of these numbers of replicas, as in compare"},
         {0, "vary", CLI_OPT_LIST, &a->vary, "NAME=VALUES", NULL,
@@ -85,6 +105,9 @@ static int parse(int argc, char **argv, struct asked *a)
     struct sim_err err;
     int code = cli_parse(&usage, rows, argc, argv, &designs->words);
 
+    if (code == CLI_PARSED && a->survive != NULL) {
+        code = read_survive(a, argv);
+    }
     if (code == CLI_PARSED) {
         /* With --tenants 5+20, a dump may be one of the designs. */
         cli_cluster_join(&designs->input, &designs->words,
@@ -115,8 +138,7 @@ static int read_tenants(struct asked *a, const struct ha_comparison *c,
         return -(int)SIM_ERR_USAGE;
     }
     if (a->fleet.tenants == NULL && c->n_targets == 1) {
-        a->is_plain = ha_design_is_cluster(design) && a->fleet.running == NULL &&
-                      a->fleet.workload == NULL;
+        a->is_plain = cli_fleet_is_plain(&a->fleet, design);
         n = n == 0 && !design->host.is_default && a->fleet.growth == NULL ? 1 : n;
         n = a->is_plain ? 100 : n; /* per cent of its load */
         a->fleet.tenants = n > 0 ? sim_arena_printf(&a->arena, "%u", n) : NULL;
@@ -203,7 +225,8 @@ static int draw(struct asked *a, const struct cli_fleet_answer *view,
 static int load_and_study(struct asked *a)
 {
     static struct ha_comparison c; /* large; a process needs one */
-    struct cli_capacity q = {&a->arena, &a->fleet, .target = c.target, .vary = a->vary};
+    struct cli_capacity q = {&a->arena, &a->fleet, .target = c.target, .vary = a->vary,
+                             .cluster = &a->designs.input.cluster};
     const struct cli_files files = {
         .read = {&a->designs.input.files, &a->designs.words}, .charts = a->charts};
     struct sim_err err;
@@ -217,8 +240,11 @@ static int load_and_study(struct asked *a)
     }
     if (cli_effort_settle(&a->effort, &err) != 0 ||
         cli_fleet_settle(&a->fleet, &a->arena, &a->designs.input.sets, &err) != 0 ||
-        cli_outputs_check(&a->outputs, &files, &err) != 0 ||
-        cli_designs_load(&a->designs, 1, &c, &err) != 0) {
+        cli_outputs_check(&a->outputs, &files, &err) != 0) {
+        return cli_fail(&err);
+    }
+    cli_size_new_cluster(&a->designs, a->fleet, a->effort.seed);
+    if (cli_designs_load(&a->designs, 1, &c, &err) != 0) {
         return cli_fail(&err);
     }
     if (check(&c, &err) != 0 || read_tenants(a, &c, &err) != 0 ||
@@ -240,19 +266,22 @@ static int load_and_study(struct asked *a)
 
 int cmd_fleet(int argc, char **argv)
 {
-    struct asked a = {.designs.input.is_whole = true,
-                      .designs.may_not_fit = true,
-                      .designs.is_about_capacity = true,
-                      .effort = cli_effort_default()};
+    struct asked a = {
+        .designs.input.is_whole = true,
+        .designs.input.cluster = {.counts_nodes = true, .counts_tenants = true},
+        .designs.may_not_fit = true,
+        .designs.is_about_capacity = true,
+        .effort = cli_effort_default()};
     a.effort.precision = a.effort.usual_precision = PRECISION;
+    sim_arena_init(&a.arena);
     int code = parse(argc, argv, &a);
 
-    sim_arena_init(&a.arena);
     if (code == CLI_PARSED) {
         code = load_and_study(&a);
     }
     sim_arena_clear(&a.arena);
     cli_list_release(&a.vary);
+    cli_list_release(&a.fleet.workloads);
     cli_designs_release(&a.designs);
     cli_outputs_release(&a.outputs);
     return code;

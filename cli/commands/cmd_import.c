@@ -5,6 +5,7 @@
 #include "cli/commands/commands.h"
 #include "cli/console/cluster_flags.h"
 #include "cli/console/error.h"
+#include "cli/console/new_cluster_flags.h"
 #include "cli/console/options.h"
 #include "models/readers/import.h"
 #include "models/readers/known_kinds.h"
@@ -53,16 +54,19 @@ static int import(const struct cli_input *input, bool is_host, struct sim_arena 
 }
 
 /* Prints what the flags describe. A file has its own nodes and catalogue. */
-static int import_flags(struct cli_input *input, char **argv)
+static int import_flags(struct cli_designs *designs, char **argv)
 {
+    struct cli_input *input = &designs->input;
     const int code =
         input->files.n > 0 ? CLI_PARSED : cli_cluster_settle(input, NULL, argv);
-    const char *text = ha_source_line(HA_FLAGS_NAME, 1);
     struct sim_err err;
 
     if (code != CLI_PARSED) {
         return code;
     }
+    cli_size_new_cluster(designs, (struct cli_fleet_flags){0}, 1);
+    const char *text = ha_source_line(HA_FLAGS_NAME, 1);
+
     if (text == NULL) {
         sim_err_set(&err, SIM_ERR_USAGE,
                     "import reads either files, or flags that describe the nodes");
@@ -78,37 +82,38 @@ static int import_flags(struct cli_input *input, char **argv)
 int cmd_import(int argc, char **argv)
 {
     struct cli_talk talk = {0};
-    struct cli_input input = {0};
+    struct cli_designs designs = {.input.cluster.counts_nodes = true};
+    struct cli_input *input = &designs.input;
     bool is_host = false;
     const struct cli_option rows[] = {
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Cluster"},
         {0, "host", CLI_OPT_FLAG, &is_host, NULL, NULL,
          "of an installer's file, write the workers and not the control plane"},
-        {0, "design", CLI_OPT_TEXT, &input.design, "NAME", NULL,
+        {0, "design", CLI_OPT_TEXT, &input->design, "NAME", NULL,
          "which cluster to read, if the files hold several"},
-        {0, "release", CLI_OPT_TEXT, &input.release, "NAME", NULL,
+        {0, "release", CLI_OPT_TEXT, &input->release, "NAME", NULL,
          "the vCluster whose pods are no usage (default: the only one)"},
-        CLI_ROWS_CLUSTER(&input.cluster),
-        CLI_ROW_PLANE(&input.cluster),
-        {0, "catalog", CLI_OPT_TEXT, &input.catalog, "NAME", NULL,
+        CLI_ROWS_CLUSTER(&input->cluster),
+        CLI_ROW_PLANE(&input->cluster),
+        {0, "catalog", CLI_OPT_TEXT, &input->catalog, "NAME", NULL,
          "their failure data: aws, gcp, azure, on-prem, homelab"},
         CLI_ROWS_TALK(&talk),
         CLI_ROWS_END};
-    int code = cli_parse(&usage, rows, argc, argv, &input.files);
-    const struct cli_cluster *c = &input.cluster;
+    int code = cli_parse(&usage, rows, argc, argv, &input->files);
+    const struct cli_cluster *c = &input->cluster;
 
     if (code == CLI_PARSED && (c->plane || c->nodes || c->type || c->zones ||
-                               c->usage || c->requests || input.catalog)) {
-        code = import_flags(&input, argv);
+                               c->usages.n || c->totals.n || input->catalog)) {
+        code = import_flags(&designs, argv);
     } else if (code == CLI_PARSED) {
         struct sim_arena arena;
         struct sim_err err;
 
         sim_arena_init(&arena);
         code =
-            import(&input, is_host, &arena, &err) == 0 ? CLI_EXIT_DONE : cli_fail(&err);
+            import(input, is_host, &arena, &err) == 0 ? CLI_EXIT_DONE : cli_fail(&err);
         sim_arena_clear(&arena);
     }
-    cli_input_release(&input);
+    cli_input_release(input);
     return code;
 }

@@ -407,8 +407,8 @@ static int load_and_check(struct asked *a)
     struct sim_err err;
     int code;
 
-    if (cli_fix_settle(&a->fix, &a->outputs, &err) != 0 || check_flags(a, &err) != 0 ||
-        cli_effort_settle(&a->effort, &err) != 0 ||
+    if (cli_fix_settle(&a->fix, &a->input, &a->outputs, &err) != 0 ||
+        check_flags(a, &err) != 0 || cli_effort_settle(&a->effort, &err) != 0 ||
         cli_outputs_check(
             &a->outputs,
             &(struct cli_files){.read = {&a->input.files}, .written = a->fix.added},

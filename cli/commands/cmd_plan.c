@@ -103,7 +103,7 @@ static int check(struct asked *a, struct ha_plan *plan, struct sim_err *err)
         return sim_err_set(err, SIM_ERR_USAGE, "--top must be from 1 to %d",
                            HA_PLAN_MOST_TOP);
     }
-    if (cli_fix_settle(&a->fix, &a->outputs, err) != 0 ||
+    if (cli_fix_settle(&a->fix, &a->input, &a->outputs, err) != 0 ||
         cli_outputs_check(&a->outputs,
                           &(struct cli_files){{&a->input.files}, a->patch, a->charts},
                           err) != 0) {

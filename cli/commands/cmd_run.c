@@ -118,7 +118,7 @@ static int load_and_run(struct asked *a)
     struct sim_err err;
     int code;
 
-    if (cli_fix_settle(&a->fix, &a->outputs, &err) != 0 ||
+    if (cli_fix_settle(&a->fix, &a->input, &a->outputs, &err) != 0 ||
         cli_effort_settle(&a->effort, &err) != 0 ||
         cli_check_results(&a->outputs, &files, &a->effort, &err) != 0) {
         return cli_fail(&err);

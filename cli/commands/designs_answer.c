@@ -7,6 +7,7 @@
 #include "cli/console/cluster_flags.h"
 #include "cli/console/error.h"
 #include "cli/console/given_files.h"
+#include "cli/console/new_cluster_flags.h"
 #include "cli/console/signals.h"
 #include "models/advice/words/decision_summary.h"
 #include "models/readers/folder.h"
@@ -226,17 +227,23 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
         cli_cluster_join(&a->designs.input, &a->designs.words,
                          a->designs.replicas == NULL && a->designs.regions == NULL);
         a->designs.input.cluster.other_types = a->fleet.node_sizes;
+        a->designs.input.cluster.counts_nodes = a->answer_cluster != NULL;
+        a->designs.input.cluster.counts_tenants = a->fleet.tenants != NULL;
+        a->designs.input.cluster.needs_design = true;
         code = cli_cluster_settle(&a->designs.input, &a->designs.words, a->argv);
     }
     sim_arena_init(&arena);
     a->designs.input.service = a->effort.service;
     if (code == CLI_PARSED &&
-        (cli_fix_settle(&a->fix, &a->outputs, &err) != 0 ||
+        (cli_fix_settle(&a->fix, &a->designs.input, &a->outputs, &err) != 0 ||
          cli_effort_settle(&a->effort, &err) != 0 || check(a, usage, &err) != 0 ||
          cli_fleet_settle(&a->fleet, &arena, &a->designs.input.sets, &err) != 0)) {
         code = cli_fail(&err);
     }
-    code = code == CLI_PARSED ? answer_cluster(a, &c) : code;
+    if (code == CLI_PARSED) {
+        cli_size_new_cluster(&a->designs, a->fleet, a->effort.seed);
+        code = answer_cluster(a, &c);
+    }
     if (code == CLI_PARSED && settle_fleet(a, &arena, &err) != 0) {
         code = cli_fail(&err);
     }
@@ -256,6 +263,7 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
         ha_advice_release(&advice);
         ha_comparison_release(&c);
     }
+    cli_list_release(&a->fleet.workloads);
     cli_designs_release(&a->designs);
     cli_outputs_release(&a->outputs);
     sim_arena_clear(&arena);

@@ -4,7 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/console/cluster_flags.h"
 #include "cli/console/command_line.h"
 #include "cli/console/signals.h"
 #include "cli/views/lint_view.h"
@@ -23,12 +22,16 @@ static int refuse(struct sim_err *err, const char *message, const char *hint)
     return -(int)SIM_ERR_USAGE;
 }
 
-int cli_fix_settle(struct cli_fix_flags *flags, struct cli_outputs *outputs,
-                   struct sim_err *err)
+int cli_fix_settle(struct cli_fix_flags *flags, const struct cli_input *input,
+                   struct cli_outputs *outputs, struct sim_err *err)
 {
     flags->wants_kustomize = flags->wants_kustomize || flags->added != NULL;
     flags->wants_fix = flags->wants_fix || flags->wants_kustomize || flags->wants_write;
-    if (flags->wants_fix && cli_cluster_check_fix(err) != 0) {
+    if (flags->wants_fix && input->cluster.import_line != NULL) {
+        sim_err_set(
+            err, SIM_ERR_USAGE,
+            "--fix and --write need the design's file, which nines import writes");
+        sim_err_hint(err, "for example: %s", input->cluster.import_line);
         return -(int)SIM_ERR_USAGE;
     }
     outputs->has_no_stdout =

@@ -31,8 +31,8 @@ struct cli_fix_flags {
 /* Call it after parsing: the other flags imply --fix, which takes standard output from
  * the answer. With --write, the answer stays there if -o names a format. Errors:
  * SIM_ERR_USAGE. */
-int cli_fix_settle(struct cli_fix_flags *flags, struct cli_outputs *outputs,
-                   struct sim_err *err);
+int cli_fix_settle(struct cli_fix_flags *flags, const struct cli_input *input,
+                   struct cli_outputs *outputs, struct sim_err *err);
 
 /* Prints the diff, or edits the files and names each change. The fixes have passed
  * ha_fixes_check. Errors: SIM_ERR_INPUT, SIM_ERR_IO; no file has changed then. */

@@ -50,6 +50,7 @@ static int draw_charts(struct sim_arena *arena, struct cli_report_answer *report
 static int decide_nodes(struct cli_capacity *q, struct cli_report_answer *report,
                         struct sim_err *err)
 {
+    q->cluster = report->designs != NULL ? &report->designs->input.cluster : NULL;
     int rc = cli_capacity_load(q, err);
 
     q->wants_growth &= q->answer.question.n_variants == 1;

@@ -20,7 +20,32 @@
 #include "plots/fleet_chart.h"
 #include "plots/headroom_chart.h"
 
-/* The steps are its rows. The head's sentences stand on the first slide instead. */
+/* Replaces the rows by the schedule. A first order of one step becomes the subtitle. */
+static void set_schedule(struct plot_changes *changes, struct sim_arena *arena,
+                         const struct ha_capacity_decision *d)
+{
+    const struct ha_capacity_table *t = &d->periods;
+
+    *changes = (struct plot_changes){ha_capital(arena, d->periods_title),
+                                     changes->panel_title,
+                                     {t->heading},
+                                     .schedule = t};
+    if (d->steps.n == 1) {
+        changes->subtitle =
+            sim_arena_printf(arena, "The first order is to %s.", d->steps.step[0]);
+    }
+    changes->n = t->n_rows;
+    for (const struct ha_nodes_column *c = t->column; c < t->column + t->n_columns;
+         c++) {
+        changes->heading[0] = ha_join(arena, changes->heading[0], c->heading);
+        for (uint32_t i = 0; i < t->n_rows; i++) {
+            changes->item[i].text = ha_join(arena, changes->item[i].text, c->cell[i]);
+        }
+    }
+}
+
+/* Its rows are the steps of the first order, and then the schedule if there are more
+ * orders. The head's sentences stand on the first slide instead. */
 static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *arena,
                         struct plot_deck *deck, struct sim_err *err)
 {
@@ -28,10 +53,15 @@ static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *
                                                   : NULL,
                                    "The counts come with caveats",
                                    .heading = {"Change"}, .is_backup = !d->has_changes};
+    int rc = 0;
 
     for (uint32_t i = 0; i < d->steps.n; i++) {
         plot_changes_add(&changes, (struct plot_change){
                                        .text = ha_capital(arena, d->steps.step[i])});
+    }
+    if (d->periods_title != NULL) {
+        rc = d->steps.n > 1 ? plot_changes_draw(&changes, deck, err) : 0;
+        set_schedule(&changes, arena, d);
     }
     for (const struct ha_capacity_line *l = d->line; l < d->line + d->n_lines; l++) {
         if (l->label != HA_IN_HEAD) {
@@ -39,7 +69,7 @@ static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *
                                                             l->plain, NULL});
         }
     }
-    return plot_changes_draw(&changes, deck, err);
+    return rc == 0 ? plot_changes_draw(&changes, deck, err) : rc;
 }
 
 /* A growth keeps no placements. The same seed gives the one that was judged. */

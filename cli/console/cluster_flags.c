@@ -7,8 +7,8 @@
  * The text is kept in memory, and is read like the last file of -f. So the flags cannot
  * give another answer than the file that `nines import` prints for them.
  *
- * --requests states the load as totals. It then needs no --nodes: the text gets the
- * nodes that this load needs, and the answer speaks of a new cluster.
+ * --requests states the load as totals. It then needs no --nodes: the text then has
+ * one node in each zone, until the command has sized it (new_cluster_flags.c).
  */
 #include "cli/console/cluster_flags.h"
 
@@ -19,7 +19,6 @@
 #include "cli/console/control_plane_flag.h"
 #include "cli/console/error.h"
 #include "cli/console/given_files.h"
-#include "models/capacity/capacity_search.h"
 #include "models/design/catalog.h"
 #include "models/design/instance_types.h"
 #include "models/readers/host_notes.h"
@@ -32,69 +31,46 @@
 #include "cli/console/cluster_text.h"
 
 #define MOST_MACHINES 99 /* of a kind: ControlPlane */
-#define TEXT(...)     sim_arena_printf(&texts, __VA_ARGS__)
-
-static struct sim_arena texts; /* of no guard: a request points into it */
-static struct cli_cluster given;
-static const char *import_line; /* It is NULL if the design has a file. */
+#define CLUSTER_FLAGS "--control-plane|--nodes|--node-type|--zones|--usage|--requests"
+#define TEXT(...)     sim_arena_printf(arena, __VA_ARGS__)
 
 /* ---- the flags as text ---- */
 
 /* Returns the prefix and the value as a shell needs it; "" if the value is NULL. */
-static const char *flag(const char *prefix, const char *value)
+static const char *flag(struct sim_arena *arena, const char *prefix, const char *value)
 {
     return value != NULL ? TEXT("%s%s", prefix, ha_shell_word(value).s) : "";
 }
 
-static const char *load_flags(const struct cli_cluster *c)
+static const char *load_flags(struct sim_arena *arena, const struct cli_cluster *c)
 {
-    return TEXT("%s%s", flag(" --usage ", c->usage), flag(" --requests ", c->requests));
+    return TEXT("%s%s", flag(arena, " --usage ", c->usage),
+                flag(arena, " --requests ", c->requests));
 }
 
-static const char *flags_text(const struct cli_cluster *c)
+static const char *flags_text(struct sim_arena *arena, const struct cli_cluster *c)
 {
-    return TEXT("%s%s%s%s%s", flag(" --control-plane ", c->plane),
-                flag(" --nodes ", c->nodes), flag(" --node-type ", c->type),
-                flag(" --zones ", c->zones), load_flags(c));
+    return TEXT("%s%s%s%s%s", flag(arena, " --control-plane ", c->plane),
+                flag(arena, " --nodes ", c->nodes),
+                flag(arena, " --node-type ", c->type),
+                flag(arena, " --zones ", c->zones), load_flags(arena, c));
 }
 
-const char *cli_cluster_new_type(void)
-{
-    return given.is_new ? given.type : NULL;
-}
-
-void cli_put_cluster(FILE *out)
-{
-    fputs(flags_text(&given), out);
-}
-
-/* Returns the arguments without the cluster's flags, and without `file`, which points
- * into one of them or is NULL. */
-static const char *other_arguments(char **argv, const char *file)
+const char *cli_other_arguments(struct sim_arena *arena, char **argv, const char *flags,
+                                const char *file)
 {
     const char *line = "";
 
-    for (; *argv != NULL; argv++) {
-        const struct ha_piece name = {*argv, strcspn(*argv, "=")};
+    for (char **at = argv; *at != NULL; at++) {
+        const struct ha_piece name = {*at, strcspn(*at, "=")};
+        const bool is_joined = (*at)[name.length] == '=';
+        const char *value = is_joined ? *at + name.length + 1 : at[1];
 
-        if (file != NULL && argv[1] == file && ha_is_among(*argv, "-f|--file")) {
-            continue;
-        }
-        if (file != NULL && strchr(*argv, '\0') == strchr(file, '\0')) {
-            continue; /* The path is this argument, or its end as in --file=PATH. */
-        }
-        if (!ha_piece_is(
-                name,
-                "--control-plane|--nodes|--node-type|--zones|--usage|--requests")) {
-            /* A type with a price looks like a setting, whose value may be a secret. */
-            const bool is_types =
-                given.other_types == *argv || ha_piece_is(name, "--node-sizes");
-
-            line =
-                TEXT("%s%s", line,
-                     flag(" ", is_types ? *argv : cli_shown_argument(&texts, *argv)));
-        } else if ((*argv)[name.length] == '\0' && argv[1] != NULL) {
-            argv++; /* its value */
+        if (ha_piece_is(name, flags) ||
+            (value == file && ha_piece_is(name, "-f|--file"))) {
+            at += !is_joined && value != NULL;
+        } else if (*at != file && !(strncmp(*at, "-f", 2) == 0 && *at + 2 == file)) {
+            line = TEXT("%s%s", line, flag(arena, " ", cli_shown_argument(arena, *at)));
         }
     }
     return line;
@@ -102,21 +78,12 @@ static const char *other_arguments(char **argv, const char *file)
 
 /* Prints the error. Its hint is the command line, with `instead` in place of the
  * cluster's flags. */
-static int refuse(struct sim_err *err, char **argv, const char *instead)
+static int refuse(struct sim_arena *arena, struct sim_err *err, char **argv,
+                  const char *instead)
 {
-    sim_err_hint(err, "for example: nines%s%s", other_arguments(argv, NULL), instead);
+    sim_err_hint(err, "for example: nines%s%s",
+                 cli_other_arguments(arena, argv, CLUSTER_FLAGS, NULL), instead);
     return cli_fail(err);
-}
-
-int cli_cluster_check_fix(struct sim_err *err)
-{
-    if (import_line == NULL) {
-        return 0;
-    }
-    sim_err_set(err, SIM_ERR_USAGE,
-                "--fix and --write need the design's file, which nines import writes");
-    sim_err_hint(err, "for example: %s", import_line);
-    return -(int)SIM_ERR_USAGE;
 }
 
 /* ---- checks ---- */
@@ -134,10 +101,11 @@ static void correct(const char **value, const char *name, const char *wanted,
     *value = example;
 }
 
-static void check_load(struct cli_cluster *c, struct sim_err *err)
+static void check_load(struct sim_arena *arena, struct cli_cluster *c,
+                       struct sim_err *err)
 {
     if (c->usage != NULL && (c->requests != NULL ||
-                             cli_load_text(&texts, c->usage, false, "", "") != NULL)) {
+                             cli_load_text(arena, c->usage, false, "", "") != NULL)) {
         sim_err_set(err, SIM_ERR_USAGE,
                     "give the load either as shares with --usage, or as totals with "
                     "--requests");
@@ -145,13 +113,13 @@ static void check_load(struct cli_cluster *c, struct sim_err *err)
         c->usage = NULL;
     }
     if (c->requests != NULL &&
-        cli_load_text(&texts, c->requests, false, "", "") == NULL) {
+        cli_load_text(arena, c->requests, false, "", "") == NULL) {
         correct(&c->requests, "--requests",
                 "a list of totals for cpu, memory (with a unit) and pods",
                 "cpu=120,memory=400Gi,pods=300", err);
     }
     if (c->usage != NULL && ha_units_read_percent(c->usage, &(double){0}) != NULL &&
-        cli_load_text(&texts, c->usage, true, "", "") == NULL) {
+        cli_load_text(arena, c->usage, true, "", "") == NULL) {
         const double n = strtod(c->usage, NULL);
         const char *usual =
             strchr(c->usage, '=') != NULL ? "cpu=65%,memory=18%" : "55%";
@@ -164,7 +132,8 @@ static void check_load(struct cli_cluster *c, struct sim_err *err)
 
 /* Makes all flags valid, and reports the first that was not. Beside a file of nodes,
  * each flag stands alone; otherwise they must describe a whole cluster. */
-static void check_flags(struct cli_cluster *c, bool is_whole, struct sim_err *err)
+static void check_flags(struct sim_arena *arena, struct cli_cluster *c, bool is_whole,
+                        struct sim_err *err)
 {
     const uint32_t most_nodes =
         cli_plane_has_machines(c) ? MOST_MACHINES : HA_MOST_NODES;
@@ -200,15 +169,14 @@ static void check_flags(struct cli_cluster *c, bool is_whole, struct sim_err *er
 /* Returns the settings that ask the flags' question about the nodes of a file. They
  * count the nodes of one zone, so the file is loaded to find its zones. An installer's
  * machines are a host cluster if the design is in another file. */
-static const char *what_if(const struct cli_cluster *c, const struct cli_list *files,
-                           const char *command)
+static const char *what_if(struct sim_arena *arena, const struct cli_cluster *c,
+                           const struct cli_list *files, const char *command)
 {
     const char *file = cli_file_of_nodes(files);
     const struct ha_design_request request = {
         .n_files = 1,
         .file = &file,
-        .prefers_host =
-            strcmp(command, "fleet") == 0 || cli_file_of_design(files, true) != NULL};
+        .prefers_host = c->counts_tenants || cli_file_of_design(files, true) != NULL};
     ha_fault_listener *listener = ha_fault_listen(NULL);
     uint32_t n_zones = cli_count_of(c->zones, CLI_MOST_ZONES);
     const char *of_machines = NULL;
@@ -217,7 +185,7 @@ static const char *what_if(const struct cli_cluster *c, const struct cli_list *f
     if (ha_design_load(&request, &design, &(struct sim_err){0}) == 0) {
         n_zones = n_zones > 0 ? n_zones : design.host.workers.n_zones;
         if (design.host.is_dedicated) {
-            of_machines = cli_plane_what_if(&texts, c, &design, command);
+            of_machines = cli_plane_what_if(arena, c, &design, command);
         }
         ha_design_release(&design);
     }
@@ -230,46 +198,36 @@ static const char *what_if(const struct cli_cluster *c, const struct cli_list *f
     const uint32_t each =
         (cli_count_of(c->nodes, HA_MOST_NODES) + n_zones - 1) / n_zones;
 
-    return TEXT("%s%s%s%s", flag(" --set host.whatIf.zones=", c->zones),
+    return TEXT("%s%s%s%s", flag(arena, " --set host.whatIf.zones=", c->zones),
                 each > 0 ? TEXT(" --set host.whatIf.nodes=%u", each) : "",
-                flag(" --set host.whatIf.nodeType=", c->type), load_flags(c));
+                flag(arena, " --set host.whatIf.nodeType=", c->type),
+                load_flags(arena, c));
 }
 
 /* ---- a stated load ---- */
 
-/* Loads the host of the flags, to see whether its nodes can hold a pod. Gives a new
- * cluster the nodes that its load needs, starting from one in each zone. */
-static int try_host(struct cli_cluster *c, const char *catalog, struct sim_err *err)
+/* Loads the host of the flags, to see whether its nodes can hold a pod. */
+static int try_host(struct sim_arena *arena, const struct cli_cluster *c,
+                    const char *catalog, struct sim_err *err)
 {
     const char *file = TEXT("<%s>", c->type); /* Each name is parsed only once. */
-    struct ha_target target = {
-        .request = {
-            .n_files = 1, .file = &file, .prefers_host = true, .counts_nodes = true}};
-    const struct ha_capacity_request request = {
-        1, &target, {100}, &(struct sim_study){0}, .is_plain = true};
-    struct ha_capacity found;
+    const struct ha_design_request request = {
+        .n_files = 1, .file = &file, .prefers_host = true, .counts_nodes = true};
+    struct ha_design design;
 
-    if (c->is_new) {
-        c->nodes = c->zones != NULL ? c->zones : TEXT("%d", HA_USUAL_ZONES);
-    }
-    ha_source_add(file, cli_host_text(&texts, c, catalog));
-    int rc = ha_design_load(&target.request, &target.design, err);
+    ha_source_add(file, cli_host_text(arena, c, catalog));
+    const int rc = ha_design_load(&request, &design, err);
 
-    if (rc != 0) {
-        return rc;
+    if (rc == 0) {
+        ha_design_release(&design);
     }
-    rc = c->is_new ? ha_capacity_find(&found, &texts, &request, err) : 0;
-    if (rc == 0 && c->is_new && ha_capacity_advised(&found)->n > 0) {
-        c->nodes = TEXT("%u", ha_capacity_advised(&found)->n);
-    }
-    ha_design_release(&target.design);
     return rc;
 }
 
 /* Returns valid totals without their number of pods, or else an example. */
-static const char *without_pods(const char *requests)
+static const char *without_pods(struct sim_arena *arena, const char *requests)
 {
-    const char *all = TEXT("%s,", cli_load_text(&texts, requests, false, "", "="));
+    const char *all = TEXT("%s,", cli_load_text(arena, requests, false, "", "="));
     const char *pods = strstr(all, "pods=");
     const char *rest =
         pods != NULL ? TEXT("%.*s%s", (int)(pods - all), all, strchr(pods, ',') + 1)
@@ -281,7 +239,8 @@ static const char *without_pods(const char *requests)
 
 /* Without --node-type, takes the first of --node-sizes that can hold a pod. If none
  * can, the line to type leaves out the number of pods. */
-static int settle_requests(struct cli_cluster *c, const char *catalog, char **argv)
+static int settle_requests(struct sim_arena *arena, struct cli_cluster *c,
+                           const char *catalog, char **argv)
 {
     struct cli_cluster typed = *c;
     char *rest = TEXT("%s", c->type != NULL ? c->type : c->other_types);
@@ -292,25 +251,25 @@ static int settle_requests(struct cli_cluster *c, const char *catalog, char **ar
     while (rc != 0 && rest != NULL) {
         c->type = strsep(&rest, ",");
         err = (struct sim_err){0};
-        check_flags(c, true,
+        check_flags(arena, c, true,
                     &err); /* A wrong type of --node-sizes is reported later. */
-        rc = try_host(c, catalog, &err);
+        rc = try_host(arena, c, catalog, &err);
     }
     ha_fault_listen(listener);
     if (rc == 0) {
         return CLI_PARSED;
     }
-    typed.requests = without_pods(typed.requests);
+    typed.requests = without_pods(arena, typed.requests);
     sim_err_set(&err, SIM_ERR_USAGE, "%s",
                 TEXT("--requests: %s; %s", err.message, err.hint));
-    return refuse(&err, argv, flags_text(&typed));
+    return refuse(arena, &err, argv, flags_text(arena, &typed));
 }
 
 /* ---- all flags together ---- */
 
 /* Refuses flags that describe nodes, because one of the files does so too. */
-static int refuse_nodes(const struct cli_cluster *c, const struct cli_list *files,
-                        char **argv, struct sim_err *err)
+static int refuse_nodes(struct sim_arena *arena, const struct cli_cluster *c,
+                        const struct cli_list *files, char **argv, struct sim_err *err)
 {
     const char *file = cli_file_of_nodes(files);
 
@@ -319,8 +278,9 @@ static int refuse_nodes(const struct cli_cluster *c, const struct cli_list *file
                     "--control-plane: %s runs on its own machines, but %.200s "
                     "describes a host cluster",
                     c->plane, file);
-        sim_err_hint(err, "for example: nines%s%s", other_arguments(argv, file),
-                     flags_text(c));
+        sim_err_hint(err, "for example: nines%s%s",
+                     cli_other_arguments(arena, argv, CLUSTER_FLAGS, file),
+                     flags_text(arena, c));
         return cli_fail(err);
     }
     if (err->code == 0) {
@@ -329,48 +289,61 @@ static int refuse_nodes(const struct cli_cluster *c, const struct cli_list *file
                     "file, but %.200s has its own nodes; change them with a what-if",
                     file);
     }
-    return refuse(
-        err, argv,
-        TEXT("%s%s", flag(" --control-plane ", c->plane), what_if(c, files, argv[0])));
+    return refuse(arena, err, argv,
+                  TEXT("%s%s", flag(arena, " --control-plane ", c->plane),
+                       what_if(arena, c, files, argv[0])));
+}
+
+void cli_cluster_write(struct cli_input *input, const char *name)
+{
+    struct cli_cluster *c = &input->cluster;
+
+    c->flags = flags_text(&input->texts, c);
+    ha_source_add(name, c->plane != NULL
+                            ? cli_design_text(&input->texts, c, input->catalog)
+                            : cli_host_text(&input->texts, c, input->catalog));
 }
 
 /* Adds the file that the flags stand for. */
 static void add_text(struct cli_input *input, bool has_files, char **argv)
 {
-    given = input->cluster;
-    if (given.plane != NULL) {
-        ha_source_add(HA_FLAGS_NAME, cli_design_text(&texts, &given, input->catalog));
+    struct sim_arena *arena = &input->texts;
+    struct cli_cluster *c = &input->cluster;
+
+    cli_cluster_write(input, HA_FLAGS_NAME);
+    if (c->plane != NULL) {
         cli_list_prepend(&input->files,
                          &(struct cli_list){1, (const char *[]){HA_FLAGS_NAME}});
     } else {
-        ha_source_add(HA_FLAGS_NAME, cli_host_text(&texts, &given, input->catalog));
         cli_list_add(&input->files, HA_FLAGS_NAME);
     }
-    if (given.plane != NULL || !has_files) {
-        import_line = TEXT("nines import%s%s%s > control-plane.yaml && nines %s -f "
-                           "control-plane.yaml%s",
-                           given.plane != NULL ? "" : " --control-plane vcluster",
-                           flags_text(&given), flag(" --catalog ", input->catalog),
-                           argv[0], other_arguments(argv + 1, NULL));
+    if (c->plane != NULL || !has_files) {
+        c->import_line =
+            TEXT("nines import%s%s%s > control-plane.yaml && nines %s -f "
+                 "control-plane.yaml%s",
+                 c->plane != NULL ? "" : " --control-plane vcluster", c->flags,
+                 flag(arena, " --catalog ", input->catalog), argv[0],
+                 cli_other_arguments(arena, argv + 1, CLUSTER_FLAGS, NULL));
     }
 }
 
 /* Turns the load and the zones into settings for the host cluster of the files. */
-static void move_to_settings(struct cli_cluster *c, struct cli_list *sets)
+static void move_to_settings(struct sim_arena *arena, struct cli_cluster *c,
+                             struct cli_list *sets)
 {
     const char *load = c->usage != NULL ? c->usage : c->requests;
 
     if (c->zones != NULL) {
-        const char *set = TEXT(
-            "host.zones={%s}",
-            cli_zone_names(&texts, 0, cli_count_of(c->zones, CLI_MOST_ZONES), ","));
+        const char *set =
+            TEXT("host.zones={%s}",
+                 cli_zone_names(arena, 0, cli_count_of(c->zones, CLI_MOST_ZONES), ","));
 
         cli_list_prepend(sets, &(struct cli_list){1, &set});
     }
     if (load != NULL) {
         /* A list would be merged with the totals of a file, so it clears them first. */
         const char *list =
-            cli_load_text(&texts, load, c->usage != NULL, "host.requests.", "=");
+            cli_load_text(arena, load, c->usage != NULL, "host.requests.", "=");
 
         cli_list_add(sets, list != NULL ? TEXT("host.requests=null,%s", list)
                                         : TEXT("host.requests=%s", load));
@@ -378,48 +351,60 @@ static void move_to_settings(struct cli_cluster *c, struct cli_list *sets)
     c->zones = c->usage = c->requests = NULL;
 }
 
+/* A cluster without any nodes is new if it has a load: totals, or a design. */
+static bool is_new_cluster(const struct cli_cluster *c, const struct cli_list *files)
+{
+    if (c->nodes != NULL || cli_file_of_nodes(files) != NULL) {
+        return false;
+    }
+    if (c->requests != NULL) {
+        return c->counts_nodes;
+    }
+    return c->counts_tenants && c->type != NULL && c->usage == NULL &&
+           !cli_plane_has_machines(c) &&
+           (c->plane != NULL || cli_file_of_design(files, true) != NULL);
+}
+
 static int settle(struct cli_input *input, const struct cli_list *files, char **argv)
 {
     struct cli_cluster *c = &input->cluster;
+    struct sim_arena *arena = &input->texts;
     struct ha_catalog catalog;
     struct sim_err err = {0};
 
-    check_load(c, &err);
+    check_load(arena, c, &err);
     if (c->plane != NULL) {
-        cli_plane_check(&texts, c, cli_file_of_design(files, false), &err);
+        cli_plane_check(arena, c, cli_file_of_design(files, false), &err);
     }
     const bool has_machines = cli_plane_has_machines(c);
     const bool has_size = c->nodes != NULL || c->type != NULL;
-    /* If `compare` has no design, it asks for one later. */
-    const bool has_design =
-        files->n > 0 || c->plane != NULL || ha_is_among(argv[0], "compare|report");
+    const bool has_design = files->n > 0 || c->plane != NULL || c->needs_design;
 
     if ((has_size || has_machines || c->zones != NULL) &&
         cli_file_of_nodes(files) != NULL) {
-        check_flags(c, false, &err);
-        return refuse_nodes(c, files, argv, &err);
+        check_flags(arena, c, false, &err);
+        return refuse_nodes(arena, c, files, argv, &err);
     }
-    c->is_new = c->requests != NULL && ha_is_among(argv[0], "fleet|report|import") &&
-                c->nodes == NULL && cli_file_of_nodes(files) == NULL;
+    c->is_new = is_new_cluster(c, files);
 
     const bool is_host =
         !has_machines && (has_size || c->is_new || (c->zones != NULL && !has_design));
     const bool has_text = is_host || c->plane != NULL;
 
-    check_flags(c, is_host, &err);
+    check_flags(arena, c, is_host, &err);
     if (err.code != 0) {
-        return refuse(&err, argv, flags_text(c));
+        return refuse(arena, &err, argv, flags_text(arena, c));
     }
     if (has_text && input->catalog != NULL &&
-        ha_catalog_read_builtin(&texts, input->catalog, NULL, &catalog, &err) != 0) {
+        ha_catalog_read_builtin(arena, input->catalog, NULL, &catalog, &err) != 0) {
         return cli_fail(&err);
     }
     if (is_host && c->requests != NULL &&
-        settle_requests(c, input->catalog, argv) != CLI_PARSED) {
+        settle_requests(arena, c, input->catalog, argv) != CLI_PARSED) {
         return CLI_EXIT_USAGE;
     }
     if (!is_host && !has_machines && (files->n > 0 || c->plane == NULL)) {
-        move_to_settings(c, &input->sets);
+        move_to_settings(arena, c, &input->sets);
     }
     if (has_text) {
         add_text(input, files->n > 0, argv);
@@ -432,7 +417,8 @@ int cli_cluster_settle(struct cli_input *input, const struct cli_list *words,
 {
     struct cli_list files = {0, NULL};
 
-    given.other_types = input->cluster.other_types;
+    input->cluster.usage = cli_merged_load(&input->texts, &input->cluster.usages);
+    input->cluster.requests = cli_merged_load(&input->texts, &input->cluster.totals);
     cli_list_prepend(&files, &input->files);
     if (words != NULL) {
         cli_list_prepend(&files, words);

@@ -3,8 +3,6 @@
 #ifndef CLI_CLUSTER_FLAGS_H
 #define CLI_CLUSTER_FLAGS_H
 
-#include <stdio.h>
-
 #include "cli/console/options.h"
 #include "models/readers/known_kinds.h"
 
@@ -23,15 +21,12 @@
 int cli_cluster_settle(struct cli_input *input, const struct cli_list *words,
                        char **argv);
 
-/* If the flags describe a cluster that does not exist yet, returns its type as it was
- * typed. Otherwise returns NULL. */
-const char *cli_cluster_new_type(void);
+/* Keeps the text of the settled flags, to be read as the file of this name. */
+void cli_cluster_write(struct cli_input *input, const char *name);
 
-/* Returns SIM_ERR_USAGE, negated, if the design has no file that --fix could change.
- * The hint saves the flags as a file, and repeats the command on it. */
-int cli_cluster_check_fix(struct sim_err *err);
-
-/* Writes the flags that HA_FLAGS_NAME stands for: " --nodes 6 --node-type 8x32Gi". */
-void cli_put_cluster(FILE *out);
+/* Returns the arguments for a line to type, each after a blank. It leaves out `flags`,
+ * as in "--a|--b", and `file`, which points into one of the arguments or is NULL. */
+const char *cli_other_arguments(struct sim_arena *arena, char **argv, const char *flags,
+                                const char *file);
 
 #endif

@@ -54,6 +54,48 @@ static bool is_amount(const char *text, int k, bool is_share)
                   : cli_count_of(text, UINT32_MAX) > 0;
 }
 
+/* Does a list have an entry with this key? */
+static bool has_key(const char *list, const char *entry)
+{
+    for (; *list != '\0'; list += strcspn(list, ",")) {
+        list += strspn(list, ", ");
+        if (strncasecmp(list, entry, strcspn(entry, "=") + 1) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *cli_merged_load(struct sim_arena *arena, const struct cli_list *given)
+{
+    const char *later = "";
+
+    for (uint32_t i = given->n; i-- > 0;) {
+        const char *list = given->item[i];
+        const bool is_bare = strchr(list, '=') == NULL;
+        const char *kept = "";
+
+        if (is_bare && *later == '\0') {
+            return list;
+        }
+        for (char *rest = is_bare ? TEXT("cpu=%s,memory=%s", list, list)
+                                  : TEXT("%s", list);
+             rest != NULL;) {
+            rest += strspn(rest, " ");
+            const char *entry = strsep(&rest, ",");
+            const char *value = entry + strcspn(entry, "=");
+            const char *unit = value + strspn(value, "=0123456789.");
+
+            if (!has_key(later, entry)) {
+                kept = TEXT("%s,%.*s%s", kept, (int)(unit - entry), entry,
+                            ha_is_loose_gib(unit) ? "Gi" : unit);
+            }
+        }
+        later = TEXT("%s%s", kept, later);
+    }
+    return given->n > 0 ? later + 1 : NULL;
+}
+
 const char *cli_load_text(struct sim_arena *arena, const char *list, bool is_share,
                           const char *before, const char *joint)
 {
@@ -130,9 +172,10 @@ static const char *load_line(struct sim_arena *arena, const struct cli_cluster *
 const char *cli_host_text(struct sim_arena *arena, const struct cli_cluster *c,
                           const char *catalog)
 {
-    const uint32_t n = cli_count_of(c->nodes, HA_MOST_NODES);
     const uint32_t wanted =
-        c->zones != NULL ? cli_count_of(c->zones, n) : HA_USUAL_ZONES;
+        c->zones != NULL ? cli_count_of(c->zones, CLI_MOST_ZONES) : HA_USUAL_ZONES;
+    const uint32_t n =
+        c->nodes != NULL ? cli_count_of(c->nodes, HA_MOST_NODES) : wanted;
     const uint32_t n_zones = wanted < n ? wanted : n;
     struct ha_instance_type type;
 
@@ -169,7 +212,7 @@ const char *cli_design_text(struct sim_arena *arena, const struct cli_cluster *c
     if (cli_plane_has_machines(c)) {
         return cli_plane_text(arena, c, zones, catalog);
     }
-    if (c->nodes != NULL) {
+    if (c->nodes != NULL || c->is_new) {
         return TEXT(CLI_DEFAULT_VALUES "---\n%s", cli_host_text(arena, c, catalog));
     }
     const char *host =

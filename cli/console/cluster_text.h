@@ -10,6 +10,11 @@
 /* Returns the number, or 0 unless the text is a whole number from 1 to `most`. */
 uint32_t cli_count_of(const char *text, uint32_t most);
 
+/* Joins the values of a repeated flag, such as cpu=2,pods=9 and cpu=4. The later value
+ * of a key wins, and a bare share has both cpu and memory. GB and GiB become Gi.
+ * Returns NULL if the flag was not given. */
+const char *cli_merged_load(struct sim_arena *arena, const struct cli_list *given);
+
 /* Rewrites a list such as cpu=2,pods=9 with `before` each key, and `joint` for each
  * "=". Returns NULL if an entry is wrong or repeated. */
 const char *cli_load_text(struct sim_arena *arena, const char *list, bool is_share,
@@ -20,7 +25,7 @@ const char *cli_zone_names(struct sim_arena *arena, uint32_t first, uint32_t n,
                            const char *comma);
 
 /* Returns the text of a kind: Host. The first zones get the nodes that are left over
- * by an even spread. */
+ * by an even spread. A new cluster without `nodes` has one in each zone. */
 const char *cli_host_text(struct sim_arena *arena, const struct cli_cluster *c,
                           const char *catalog);
 

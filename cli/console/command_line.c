@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/console/cluster_flags.h"
+#include "cli/console/options.h"
 #include "models/text/printable.h"
 #include "models/text/shipped.h"
 #include "models/text/shown_values.h"
@@ -151,7 +151,7 @@ void cli_put_design(FILE *out, const struct ha_design_request *design)
 {
     for (uint32_t i = 0; i < design->n_files; i++) {
         if (ha_source_is_flags(design->file[i])) {
-            cli_put_cluster(out);
+            fputs(design->flags, out);
         } else {
             put_flag(out, "-f", design->file[i]);
         }

@@ -6,7 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/console/cluster_text.h"
+#include "models/capacity/capacity_words.h"
 #include "models/design/instance_types.h"
+#include "models/readers/running_cluster.h"
 #include "models/text/number_text.h"
 #include "models/text/shown_values.h"
 #include "models/text/units.h"
@@ -15,9 +18,15 @@
 
 bool cli_fleet_is_asked(const struct cli_fleet_flags *flags)
 {
-    return flags->tenants != NULL || flags->running != NULL ||
-           flags->workload != NULL || flags->node_sizes != NULL ||
-           flags->growth != NULL;
+    return flags->tenants != NULL || flags->running != NULL || flags->workloads.n > 0 ||
+           flags->node_sizes != NULL || flags->growth != NULL;
+}
+
+bool cli_fleet_is_plain(const struct cli_fleet_flags *flags,
+                        const struct ha_design *design)
+{
+    return ha_design_is_cluster(design) && flags->tenants == NULL &&
+           flags->running == NULL && flags->workload == NULL;
 }
 
 static int refuse(struct sim_err *err, const char *flag, const char *given,
@@ -79,10 +88,8 @@ static int read_sizes(struct cli_fleet_flags *flags, struct sim_arena *arena,
         }
         flags->sizes.size[flags->sizes.n++] = (struct ha_node_size){
             text,
-            type.name[0] != '\0'
-                ? sim_arena_strdup(arena, type.name)
-                : sim_arena_printf(arena, "%s CPU, %s", ha_cpu(type.mcpu).s,
-                                   ha_bytes(type.bytes).s),
+            type.name[0] != '\0' ? sim_arena_strdup(arena, type.name)
+                                 : ha_size_name(arena, type.mcpu, type.bytes),
             type.mcpu, type.bytes};
     }
     return 0;
@@ -113,6 +120,7 @@ static int read_growth(struct cli_fleet_flags *flags, struct sim_err *err)
 int cli_fleet_settle(struct cli_fleet_flags *flags, struct sim_arena *arena,
                      struct cli_list *sets, struct sim_err *err)
 {
+    flags->workload = cli_merged_load(arena, &flags->workloads);
     int rc = add_settings(flags, arena, sets, err);
 
     rc = rc == 0 && flags->growth != NULL ? read_growth(flags, err) : rc;

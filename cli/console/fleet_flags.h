@@ -17,6 +17,9 @@
 struct cli_fleet_flags {
     const char *tenants, *running, *workload, *node_sizes,
         *growth; /* as typed, or NULL */
+    struct cli_list
+        workloads; /* each --workload, before they merge; the caller frees it */
+    enum ha_reserve survive; /* as in struct ha_fleet_order */
     struct ha_node_sizes sizes;
     double monthly_frac; /* of --growth */
     bool is_range;
@@ -34,7 +37,7 @@ struct cli_fleet_flags {
      "grow for 12 months, and say when nodes must be added; also P%/quarter, P%/year"},\
     {0, "running", CLI_OPT_TEXT, &(f)->running, "N", NULL,                             \
      "how many of them run today and are part of the host's usage"},                   \
-    {0, "workload", CLI_OPT_TEXT, &(f)->workload, "cpu=N,memory=N", NULL,              \
+    {0, "workload", CLI_OPT_LIST, &(f)->workloads, "cpu=N,memory=N", NULL,             \
      "requests of what runs in each virtual cluster; pods=N if known"},                \
     {0, "node-sizes", CLI_OPT_TEXT, &(f)->node_sizes, "TYPE[,...]", NULL,              \
      "node types to compare: m6i.4xlarge, 8x32Gi, or with a price 16x64Gi=0.77/h"}
@@ -42,6 +45,10 @@ struct cli_fleet_flags {
 
 /* Was one of the flags given? */
 bool cli_fleet_is_asked(const struct cli_fleet_flags *flags);
+
+/* Is the cluster sized for its own load, without any tenants? */
+bool cli_fleet_is_plain(const struct cli_fleet_flags *flags,
+                        const struct ha_design *design);
 
 /* Reads --node-sizes and --growth, and appends --running and --workload to `sets` as
  * settings of the host. Their texts live in the arena. Errors: SIM_ERR_USAGE. */

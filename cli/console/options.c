@@ -68,6 +68,9 @@ void cli_input_release(struct cli_input *input)
 {
     cli_list_release(&input->files);
     cli_list_release(&input->sets);
+    cli_list_release(&input->cluster.usages);
+    cli_list_release(&input->cluster.totals);
+    sim_arena_clear(&input->texts);
 }
 
 struct ha_design_request cli_input_request(const struct cli_input *input)
@@ -79,6 +82,7 @@ struct ha_design_request cli_input_request(const struct cli_input *input)
 
     return (struct ha_design_request){.n_files = input->files.n,
                                       .file = input->files.item,
+                                      .flags = input->cluster.flags,
                                       .n_sets = input->sets.n,
                                       .set = input->sets.item,
                                       .catalog = input->catalog,

@@ -93,13 +93,22 @@ const char *cli_replicas_read_name(struct cli_replicas *replicas, const char *te
 /* A cluster without a file (cluster_flags.h). Each flag is as typed, or NULL. */
 struct cli_cluster {
     const char *plane, *nodes, *type, *zones, *usage, *requests;
-    const char *other_types; /* --node-sizes, if the command has it */
+    struct cli_list usages, totals; /* each --usage and --requests, before they merge */
+    /* The command sets the next four. */
+    const char *other_types; /* --node-sizes */
+    bool counts_nodes;       /* It can size a new cluster for --requests. */
+    bool counts_tenants;     /* It can also do so for a design. */
+    bool needs_design;       /* It will ask for a design if there is none. */
+    /* cli_cluster_settle sets the rest. */
     bool is_new; /* True if the cluster does not exist yet, so nines finds `nodes`. */
+    const char *flags;       /* as in struct ha_design_request */
+    const char *import_line; /* saves a design that has no file; or NULL */
 };
 
 /* Options of every command that reads a design. */
 struct cli_input {
     struct cli_cluster cluster;
+    struct sim_arena texts; /* those that are made from flags */
     struct cli_list files;
     struct cli_list sets;
     const char *catalog;
@@ -122,9 +131,9 @@ struct cli_input {
      "their type: m6i.2xlarge, 8x32Gi, or with a price 8x32Gi=0.38/h"},                \
     {0, "zones", CLI_OPT_TEXT, &(c)->zones, "N", NULL,                                 \
      "number of zones over which they are spread (default 3)"},                        \
-    {0, "usage", CLI_OPT_TEXT, &(c)->usage, "PERCENT", NULL,                           \
+    {0, "usage", CLI_OPT_LIST, &(c)->usages, "PERCENT", NULL,                          \
      "share that all pods request: 55%, or cpu=65%,memory=18%; also beside a file"},   \
-    {0, "requests", CLI_OPT_TEXT, &(c)->requests, "TOTALS", NULL,                      \
+    {0, "requests", CLI_OPT_LIST, &(c)->totals, "TOTALS", NULL,                        \
      "or their totals: cpu=120,memory=400Gi,pods=300; without --nodes, fleet sizes "   \
      "a new cluster"}
 

@@ -308,16 +308,33 @@ static json_t *headroom_json(const struct ha_pool_headroom *h)
     if (h->n_states == 0) {
         return json_null();
     }
-    json_t *out = json_pack("{s:o, s:s, s:s, s:f}", "pool",
-                            h->pool != NULL ? cli_json_text(h->pool) : json_null(),
-                            "resource", cli_resource_name[h->resource], "reserve",
-                            reserve_key[h->reserve], "requested", h->requested / unit);
+    json_t *out = json_pack(
+        "{s:o, s:s, s:s, s:f, s:f}", "pool",
+        h->pool != NULL ? cli_json_text(h->pool) : json_null(), "resource",
+        cli_resource_name[h->resource], "reserve", reserve_key[h->reserve], "requested",
+        (h->requested + h->waiting) / unit, "waiting", h->waiting / unit);
 
     for (const struct ha_pool_state *s = h->state; s < h->state + h->n_states; s++) {
         cli_json_set(out, s == h->state ? "today" : "planned",
                      json_pack("{s:i, s:i, s:f, s:f}", "nodes", (int)s->n_nodes,
                                "zones", (int)s->n_zones, "available", s->usable / unit,
                                "after_failure", s->left / unit));
+    }
+    return out;
+}
+
+static json_t *periods_json(const struct ha_alternative *row, bool only_orders)
+{
+    json_t *out = json_array();
+
+    for (uint32_t i = 0; row != NULL && row->schedule.has_months && i < row->schedule.n;
+         i++) {
+        const struct ha_period *p = &row->schedule.period[i];
+
+        if (p->is_order || !only_orders) {
+            cli_json_push(out, json_pack("{s:i, s:o}", "month", (int)p->month,
+                                         "cluster", size_json(row, &p->size)));
+        }
     }
     return out;
 }
@@ -334,15 +351,6 @@ json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d)
                                 size_json(row, &row->size), "usd_for_12_months",
                                 row->usd_year > 0 ? json_real(row->usd_year) : NULL));
     }
-    json_t *orders = json_array();
-
-    for (uint32_t i = 0;
-         i < d->n_due && d->growth != NULL && d->growth->wish.monthly_frac > 0; i++) {
-        cli_json_push(orders,
-                      json_pack("{s:i, s:o}", "month", (int)d->due[i].point, "cluster",
-                                size_json(d->chosen != NULL ? d->chosen : d->focus,
-                                          &d->due[i].size)));
-    }
     json_t *saving = size_json(d->focus, d->saving);
     const struct ha_capacity *now =
         d->focus->point != NULL ? d->focus->point : d->focus->c;
@@ -354,14 +362,15 @@ json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d)
         cli_json_set(saving, "saved_usd_per_month",
                      json_real(d->focus->c->today_usd_month - d->saving->usd_month));
     }
-    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b}", "headline",
+    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b, s:o}", "headline",
                      cli_json_text(d->headline.lead), "reason",
                      cli_json_text(d->headline.reason), "alternatives", rows, "order",
                      size_json(d->chosen != NULL ? d->chosen : d->focus,
                                keeps_type ? ha_capacity_least(now) : d->order),
                      "saving", saving, "node_sets", sets_json(d->figures), "headroom",
-                     headroom_json(&d->figures->headroom), "orders", orders,
-                     "is_new_cluster", d->is_new);
+                     headroom_json(&d->figures->headroom), "orders",
+                     periods_json(d->planned, true), "is_new_cluster", d->is_new,
+                     "schedule", periods_json(d->planned, false));
 }
 
 static json_t *point_json(const struct ha_capacity *c)

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The first screen of a decision on capacity, for `fleet` and the report. All its words
  * come from the decision. */
-#include <string.h>
-
 #include "cli/views/fleet_view.h"
 #include "cli/views/screen.h"
 
@@ -35,16 +33,15 @@ static void fill_head(struct cli_screen *s, const struct ha_capacity_table *t)
     cli_screen_row(s, "", CLI_STRONG);
     for (uint32_t k = 0; k < t->n_columns; k++) {
         const char *heading = cli_capitals(s->doc, t->column[k].heading);
-        const char *gap =
-            strstr(heading, strstr(heading, " IF ") != NULL ? " IF " : " A ");
-        const bool is_long =
-            gap != NULL && strlen(heading) > CLI_SCREEN_NAME && !s->doc->is_page;
+        const int at =
+            s->doc->is_page
+                ? 0
+                : (int)(ha_heading_end(t->column[k].heading) - t->column[k].heading);
 
-        rest[k] = is_long ? gap + 1 : heading;
-        is_empty &= !is_long;
-        cli_screen_cell(
-            s, is_long ? cli_text(s->doc, "%.*s", (int)(gap - heading), heading) : "",
-            CLI_STRONG);
+        rest[k] = heading + at;
+        is_empty &= at == 0;
+        cli_screen_cell(s, at > 0 ? cli_text(s->doc, "%.*s", at - 1, heading) : "",
+                        CLI_STRONG);
     }
     s->n_rows -= is_empty;
     cli_screen_row(s, CLI_HEADING(s->doc, "  %s", t->heading), CLI_STRONG);
@@ -86,20 +83,11 @@ void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_decision *
 void cli_add_loads(struct cli_document *doc, const struct ha_capacity_decision *d)
 {
     struct cli_screen s = {.doc = doc, .is_continued = true};
-    struct ha_capacity_table loads = {0};
 
-    for (uint32_t i = 0; d->n == 1 && d->growth != NULL && i < d->growth->n_points;
-         i++) {
-        const struct ha_capacity *c = &d->growth->point[i];
-
-        if (i == 0 || ha_capacity_order(c)->n != ha_capacity_order(c - 1)->n) {
-            ha_nodes_table_add_load(&loads, &doc->arena, c, d->growth);
-        }
-    }
-    if (loads.n_rows > (d->table.row->pool != NULL ? 0 : d->table.n_rows)) {
-        ha_nodes_table_fill(&loads, &doc->arena);
-        fill_table(&s, &loads);
-        cli_heading(doc, "Growth");
+    if (d->periods.n_rows > (d->table.row->period != NULL ? d->table.n_rows : 0)) {
+        fill_table(&s, &d->periods);
+        cli_heading(doc, "Schedule%s",
+                    d->n > 1 ? cli_text(doc, " with %s", d->planned->name) : "");
         cli_screen_end(&s);
     }
 }

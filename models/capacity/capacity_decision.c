@@ -32,6 +32,8 @@
 /* Replacing all nodes is work, which a smaller saving than this does not repay. */
 #define CLEAR_SAVING 0.02
 
+#define ALIKE_FRAC 0.8 /* Types of one family differ by less, in what they reserve. */
+
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
 /* ---- the alternatives ---- */
@@ -56,6 +58,7 @@ static void add_row(struct ha_capacity_decision *d, const char *name, double num
     *row =
         (struct ha_alternative){name, v, c, &c->capacity, .is_current = v->is_current};
     row->number = number;
+    d->aim = row->c->today.aim > d->aim ? row->c->today.aim : d->aim;
     if (row->c->is_load_unknown) {
         return;
     }
@@ -66,27 +69,25 @@ static void add_row(struct ha_capacity_decision *d, const char *name, double num
         row->lacking = row->c;
     }
     row->lacking = d->is_new && d->question.ask != HA_ASK_ENOUGH ? NULL : row->lacking;
-    d->aim = row->c->today.aim > d->aim ? row->c->today.aim : d->aim;
 }
 
-/* The type of all workers; "" if they have none, or several. */
-static const char *worker_type(const struct ha_host *host)
+const char *ha_workers_type(struct sim_arena *arena, const struct ha_host *host,
+                            bool is_spelled)
 {
     const char *type = NULL;
 
     for (const struct ha_host_node *n = host->node; n < host->node + host->n_nodes;
          n++) {
-        const char *own = ha_node_type(n->object);
+        const struct ha_node_usage size = ha_node_capacity(n);
+        const char *own = is_spelled && *ha_node_type(n->object) == '\0'
+                              ? ha_size_name(arena, size.amount[0], size.amount[1])
+                              : ha_node_type_words(arena, n);
 
-        if (!n->is_worker) {
-            continue;
+        if (n->is_worker) {
+            type = type == NULL || strcmp(type, own) == 0 ? own : "today's types";
         }
-        if (type != NULL && strcmp(type, own) != 0) {
-            return "";
-        }
-        type = own;
     }
-    return type != NULL ? type : "";
+    return type != NULL ? type : "today's type";
 }
 
 /* Adds a row for each of --node-sizes beside the current one, unless it repeats
@@ -94,10 +95,9 @@ static const char *worker_type(const struct ha_host *host)
 static void add_types(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     struct ha_alternative *own = d->row;
-    const char *type = worker_type(&own->variant->target->design.host);
+    const char *type = ha_workers_type(arena, &own->variant->target->design.host, true);
 
-    own->name = *type != '\0' ? ha_printable(arena, type) : "today's type";
-    own->name = d->is_new && *type == '\0' ? d->question.new_type : own->name;
+    own->name = type;
     own->number = 0;
     for (uint32_t k = 0; k < d->question.sizes->n; k++) {
         struct ha_alternative row = {d->question.sizes->size[k].name, own->variant,
@@ -132,7 +132,9 @@ static void list_rows(struct ha_capacity_decision *d, struct sim_arena *arena)
             const char *load =
                 ha_tenants_words(arena, &c->capacity.today, c->capacity.n_tenants);
 
-            d->passes &= v->is_implied || c->capacity.is_load_unknown ||
+            d->passes &= v->is_implied ||
+                         (c->capacity.is_load_unknown &&
+                          v->request.survive <= ha_capacity_top(&c->capacity)) ||
                          ha_capacity_passes(&c->capacity, 1);
             if (c->capacity.is_partial && d->n > 0) {
                 return;
@@ -153,15 +155,6 @@ static void list_rows(struct ha_capacity_decision *d, struct sim_arena *arena)
     }
 }
 
-/* Returns the size with the settings of a row's variant before its own. */
-static struct ha_nodes_needed with_variant(struct sim_arena *arena,
-                                           const struct ha_alternative *row,
-                                           struct ha_nodes_needed size)
-{
-    size.settings = ha_settings_join(arena, row->variant->settings, size.settings);
-    return size;
-}
-
 static void set_size(const struct ha_capacity_decision *d, struct sim_arena *arena,
                      struct ha_alternative *row)
 {
@@ -176,14 +169,13 @@ static void set_size(const struct ha_capacity_decision *d, struct sim_arena *are
     } else if (ha_capacity_top(c) == d->aim) {
         row->size = *ha_capacity_least(c);
     }
-    if (d->question.ask == HA_ASK_CHEAPEST && row->size.n > 0 && row->point != NULL &&
-        row->variant->growth->wish.monthly_frac > 0) {
-        for (uint32_t m = 0; m < HA_GROWTH_MONTHS; m++) {
-            row->usd_year += ha_capacity_least(&row->point[m])->usd_month;
-        }
+    row->schedule = ha_schedule_of(arena, row, true);
+    if (d->question.ask == HA_ASK_CHEAPEST && row->size.n > 0) {
+        row->usd_year = row->schedule.usd_year;
     }
     row->is_current &= !d->is_new;
-    row->size = with_variant(arena, row, row->size);
+    row->size.settings =
+        ha_settings_join(arena, row->variant->settings, row->size.settings);
 }
 
 /* Orders names as people would: "5 replicas" before "10 replicas", and m6i.xlarge
@@ -235,6 +227,44 @@ static bool loses_control(const struct ha_standing *s)
            (s->control_loss == HA_RESERVE_NODE && s->n_control_nodes == 1);
 }
 
+/* Returns a bit for CPU and one for memory, if a stated load has none of it. */
+static uint32_t find_unstated(const struct ha_host *host)
+{
+    uint32_t stated = 0;
+
+    for (uint32_t n = 0; n < host->n_nodes && host->others == NULL; n++) {
+        const struct ha_node_usage load = ha_host_node_load(host->node[n]);
+
+        for (uint32_t r = 0; r < HA_HOST_RESOURCES; r++) {
+            stated |= load.amount[r] > 0 ? 1U << r : 0;
+        }
+    }
+    return stated != 0 ? ~stated & 3U : 0;
+}
+
+/* Has a row's type less of resource r than today's, on each node or for the same load?
+ * A new cluster has no type of today, so only the second counts, against any other
+ * row. */
+static bool offers_less(const struct ha_capacity_decision *d,
+                        const struct ha_alternative *row, uint32_t r)
+{
+    const int stated = __builtin_ctz(~d->unstated);
+
+    for (const struct ha_alternative *other = d->row;
+         other < d->row + d->n && row->size.n > 0; other++) {
+        if (other->size.n > 0 && (d->is_new || other == d->focus)) {
+            const struct ha_pool_amounts *a = row->size.pool->of;
+            const struct ha_pool_amounts *b = other->size.pool->of;
+            const double scale = fmax(a[stated].offer / b[stated].offer, !d->is_new);
+
+            if (a[r].offer < ALIKE_FRAC * scale * b[r].offer) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 const char *ha_capacity_objection(const struct ha_capacity_decision *d,
                                   const struct ha_alternative *row)
 {
@@ -244,6 +274,12 @@ const char *ha_capacity_objection(const struct ha_capacity_decision *d,
         (loses_control(&row->c->today) && !loses_control(&today->today) &&
          row->c->today.n_zones < today->today.n_zones)) {
         return "would not prevent an outage";
+    }
+    for (uint32_t r = 0; r <= HA_SCHED_OF_MEMORY; r++) {
+        if ((d->unstated & 1U << r) != 0 && offers_less(d, row, r)) {
+            return r == HA_SCHED_OF_CPU ? "may buy too little CPU"
+                                        : "may buy too little memory";
+        }
     }
     for (const struct ha_pool *p = today->pools->pool;
          p < today->pools->pool + today->pools->n; p++) {
@@ -272,6 +308,7 @@ static void choose_cheapest(struct ha_capacity_decision *d)
 
         if (ha_capacity_objection(d, row) == NULL &&
             ((gains && grade_of(row) > grade_of(d->chosen)) ||
+             ha_capacity_objection(d, d->chosen) != NULL ||
              ((gains || saves) && ha_alternative_is_cheaper(row, d->chosen)))) {
             d->chosen = row;
         }
@@ -317,18 +354,17 @@ static void choose(struct ha_capacity_decision *d)
             (d->chosen == NULL || !ha_alternative_is_cheaper(d->chosen, row))) {
             d->chosen = row;
         }
-        d->starred = ha_has_star(row->c) ? row : d->starred;
+
         d->lacking = row->lacking != NULL ? row : d->lacking;
     }
     d->lacking = d->focus->lacking != NULL ? d->focus : d->lacking;
     if (d->question.ask == HA_ASK_CHEAPEST) {
         choose_cheapest(d);
     }
-    if (d->n == 1 || (d->chosen != NULL && d->chosen->size.n == 0)) {
+    if (d->n == 1 || (d->chosen != NULL &&
+                      (d->chosen->size.n == 0 ||
+                       (d->is_new && ha_capacity_objection(d, d->chosen) != NULL)))) {
         d->chosen = NULL;
-    }
-    if (d->chosen != NULL && ha_has_star(d->chosen->c)) {
-        d->starred = d->chosen;
     }
 }
 
@@ -378,51 +414,23 @@ static bool may_save(struct sim_arena *arena, const struct ha_alternative *row)
            (row->size.is_tolerant || !is_tolerant) && row->fleet->n_seeds_down == 0;
 }
 
-/* An order is due whenever some pool needs more nodes than the last order gave it. A
- * cluster that a what-if has resized follows its least sizes from then on. */
-static void list_due(struct ha_capacity_decision *d, struct sim_arena *arena,
-                     const struct ha_alternative *row)
-{
-    const bool is_least = d->order != NULL && (d->n > 1 || d->is_new);
-    const struct ha_pool_use *last = row->c->use;
-
-    if (d->order != NULL && d->order->n > 0) {
-        d->due[d->n_due++] = (struct ha_dated_order){0, *d->order};
-        last = d->order->pool;
-    }
-    for (uint32_t m = d->n_due; d->growth != NULL && m < d->growth->n_points; m++) {
-        const struct ha_nodes_needed *size = is_least
-                                                 ? ha_capacity_least(&row->point[m])
-                                                 : ha_capacity_order(&row->point[m]);
-        bool grows = false;
-
-        for (uint32_t i = 0; i < row->c->pools->n && size->n > 0; i++) {
-            grows |= size->pool[i].n_nodes > last[i].n_nodes;
-        }
-        if (grows) {
-            d->due[d->n_due++] =
-                (struct ha_dated_order){m, with_variant(arena, row, *size)};
-            last = size->pool;
-        }
-    }
-}
-
+/* Today's row keeps its nodes, unless it is one of several and is short already. */
 static void find_order(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
-    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
-    const struct ha_capacity *now = row->point != NULL ? row->point : row->c;
-    struct ha_nodes_needed *order = sim_arena_alloc(arena, sizeof(*order));
+    struct ha_alternative *own = &d->row[d->focus - d->row];
+    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : own;
+    const bool is_short = ha_capacity_is_short(own->schedule.period->load);
 
-    if (d->n > 1 && (d->question.ask != HA_ASK_CHEAPEST || d->guessed != NULL)) {
+    if (d->n > 1 && (d->question.ask != HA_ASK_CHEAPEST || d->chosen == NULL)) {
         return;
     }
-    if (d->is_new || row != d->focus || ha_capacity_is_short(now)) {
-        *order = with_variant(arena, row,
-                              d->n > 1 || d->is_new ? *ha_capacity_least(now)
-                                                    : *ha_capacity_order(now));
-        d->order = order;
+    if (!d->is_new && (d->n == 1 || !is_short)) {
+        own->schedule = ha_schedule_of(arena, own, false);
     }
-    list_due(d, arena, row);
+    d->planned = row;
+    if (d->is_new || row != own || is_short) {
+        d->order = &row->schedule.period->size;
+    }
     if (!d->is_new && (d->n == 1 || d->order == NULL) && row->point == NULL &&
         may_save(arena, row)) {
         d->saving = &row->size;
@@ -438,26 +446,41 @@ static void fill_table(struct ha_capacity_decision *d, struct sim_arena *arena)
     struct ha_capacity_table *t = &d->table;
 
     if (d->focus->c->is_load_unknown && d->focus->c->pools->n > 0) {
-        *t = ha_pool_rows(arena, d->focus->c, NULL);
+        *t = ha_pool_rows(arena, d->focus);
     } else if (d->n > 1) {
         *t = (struct ha_capacity_table){.ask = d->question.ask};
         for (const struct ha_alternative *a = d->row; a < d->row + d->n; a++) {
             t->row[t->n_rows++] = (struct ha_nodes_row){
                 a->is_current ? TEXT("%s (current)", a->name) : a->name, a->c,
-                .months = has_months ? a->variant->growth : NULL, .alternative = a,
+                .months = has_months ? &a->schedule : NULL, .alternative = a,
                 .is_chosen = a == d->chosen};
         }
     } else if (d->row->c->pools->n > 1 && (has_months || d->growth == NULL)) {
-        *t = ha_pool_rows(arena, d->row->c, d->growth);
+        *t = ha_pool_rows(arena, d->row);
     } else if (d->growth != NULL) {
-        ha_nodes_table_add_growth(t, arena, d->growth);
-        for (uint32_t i = 0; i < t->n_rows && d->is_new; i++) {
-            t->row[i].is_chosen = i == 0;
-        }
+        *t = ha_period_rows(arena, &d->row->schedule, true);
     } else {
-        ha_nodes_table_add_load(t, arena, d->row->c, NULL);
+        *t = ha_load_row(arena, d->row->c);
     }
     ha_nodes_table_fill(t, arena);
+    if (d->planned != NULL && d->growth != NULL) {
+        d->periods = ha_period_rows(arena, &d->planned->schedule, false);
+        ha_nodes_table_fill(&d->periods, arena);
+    }
+}
+
+/* The answer explains one "*": that of the chosen or first alternative, or else that of
+ * the largest load. */
+static void find_star(struct ha_capacity_decision *d)
+{
+    for (const struct ha_nodes_row *r = d->table.row;
+         r < d->table.row + d->table.n_rows; r++) {
+        if (r->has_star &&
+            (d->starred == NULL || r->alternative == NULL || r->is_chosen)) {
+            d->starred = r->alternative != NULL ? r->alternative : d->focus;
+            d->starred_load = r->c;
+        }
+    }
 }
 
 const struct ha_capacity_decision *
@@ -469,6 +492,7 @@ ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question
     d->passes = true;
     d->is_new = question.new_type != NULL;
     d->unread = ha_unread_cluster(&question.variant->target->design);
+    d->unstated = find_unstated(&question.variant->target->design.host);
     list_rows(d, arena);
     if (d->n == 1 || d->row->c->is_load_unknown) {
         d->question.ask = HA_ASK_COUNTS;
@@ -496,6 +520,7 @@ ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question
     find_order(d, arena);
     if (!d->focus->c->is_partial) {
         fill_table(d, arena);
+        find_star(d);
     }
     d->figures = ha_capacity_figures_of(arena, d);
     ha_capacity_word(d, arena);

@@ -3,7 +3,7 @@
  * The answer to a question on capacity, as one read-only value. The screen, the JSON,
  * the report and the slides show it, and none of them chooses again.
  *
- *     alternatives -> the least nodes of each -> choice -> order -> table and words
+ *     alternatives -> their least nodes -> choice -> schedule -> table and words
  */
 #ifndef HA_CAPACITY_DECISION_H
 #define HA_CAPACITY_DECISION_H
@@ -39,6 +39,7 @@ struct ha_capacity_question {
     struct ha_fleet_variant *variant;
     const char *other_store; /* the note of struct ha_shared_store; or NULL */
     const char *new_type; /* The type of a cluster that does not exist yet; or NULL. */
+    bool assumes_zones; /* True if the user has not given the zones of that cluster. */
 };
 
 /* The label of a line that stands above the table, after the headline. */
@@ -49,12 +50,6 @@ struct ha_capacity_line {
     enum ha_screen_label label;
     const char *text;
     const char *plain; /* The same without any flag, for slides; or NULL. */
-};
-
-/* The cluster that must run from one load of a growth on. */
-struct ha_dated_order {
-    uint32_t point; /* With a monthly rate, this is the month. */
-    struct ha_nodes_needed size;
 };
 
 struct ha_capacity_decision {
@@ -74,6 +69,9 @@ struct ha_capacity_decision {
         *deciding; /* the load of that row that its verdict is about */
     /* A row whose count has a "*", because a failure may cause an outage; or NULL. */
     const struct ha_alternative *starred;
+    const struct ha_capacity *starred_load; /* the load of that count */
+    /* Bit r is set if a stated load leaves out resource r, which is CPU or memory. */
+    uint32_t unstated;
     /* The row that is named as the reason for exit code 3, and the row whose verdict
      * the headline gives. Either may be NULL. */
     const struct ha_alternative *lacking, *told;
@@ -91,9 +89,12 @@ struct ha_capacity_decision {
     /* The cluster to plan for, if it differs from today's; and the one to which a
      * cluster without a what-if could shrink. Either may be NULL. */
     const struct ha_nodes_needed *order, *saving;
-    /* That order, if there is one, and then each that the growth makes necessary. */
-    uint32_t n_due;
-    struct ha_dated_order due[HA_MOST_GROWTH_POINTS];
+    /* The row that the user is to run, with its schedule; NULL if that is left open. */
+    const struct ha_alternative *planned;
+    /* That schedule as a table. It has no rows unless the load grows. */
+    struct ha_capacity_table periods;
+    const char
+        *periods_title; /* A clause on the last order; NULL unless there are several. */
     struct ha_capacity_words headline;
     const char *title;    /* The decision without a full stop, for a slide. */
     const char *subtitle; /* What the title leaves out of the headline; or NULL. */
@@ -120,6 +121,11 @@ ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question
 
 /* Returns the case with the largest load. */
 const struct ha_fleet_case *ha_fleet_largest(const struct ha_fleet_variant *variant);
+
+/* Names the type of a host's workers. A plain size is "8 CPU, 32Gi" if `is_spelled`, as
+ * among --node-sizes, and otherwise "8x32Gi". */
+const char *ha_workers_type(struct sim_arena *arena, const struct ha_host *host,
+                            bool is_spelled);
 
 /* Says why a row cannot replace the current one even if it is cheaper, as the end of a
  * sentence about its nodes.

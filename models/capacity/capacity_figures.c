@@ -17,8 +17,6 @@
 #include "models/capacity/capacity_decision.h"
 #include "sim/check.h"
 
-#define SAME_FRAC 0.99 /* Closer amounts give nearly the same percentage. */
-
 /* ---- sets of nodes ---- */
 
 struct ha_node_set ha_node_set_of(const struct ha_pools *all,
@@ -84,6 +82,7 @@ static void add_alternatives(struct ha_capacity_figures *f, struct sim_arena *ar
         own->lacking != NULL && ha_capacity_is_short(own->lacking) &&
         ha_counted_part(own, ha_capacity_order(own->lacking)).n > today.n_nodes;
     const char *name = d->subject != NULL ? d->subject : "All nodes";
+    enum ha_reserve top = HA_RESERVE_NODE;
 
     if (own->variant->is_current && !is_today(own) && !d->is_new) {
         add_set(f, today, own->is_current ? own->name : name,
@@ -96,34 +95,43 @@ static void add_alternatives(struct ha_capacity_figures *f, struct sim_arena *ar
                     a == d->chosen ? HA_SET_RECOMMENDED : role);
 
         set->alternative = a;
-        if (ha_capacity_top(a->c) == d->aim) {
-            f->fullness_heading = ha_fullness_heading(a->c);
-        }
+        top = ha_capacity_top(a->c) > top ? ha_capacity_top(a->c) : top;
     }
     /* Nodes in one zone have no figure for a zone outage. */
     for (struct ha_node_set *s = f->set; s < f->set + f->n_sets; s++) {
         const struct ha_alternative *a = s->alternative != NULL ? s->alternative : own;
 
-        s->fullness =
-            ha_fullness_heading(a->c) == f->fullness_heading ? s->fullness : "-";
+        s->fullness = ha_capacity_top(a->c) == top ? s->fullness : "-";
     }
 }
 
-/* A pool that the order leaves alone may still have a saving. */
+/* A pool that the order leaves alone may still have a saving. The screen gives the
+ * fullness of the pool's count, so that count always has a set, with the same
+ * figure. */
 static void add_pool(struct ha_capacity_figures *f, struct sim_arena *arena,
                      const struct ha_capacity_decision *d, uint64_t pools,
                      const char *name)
 {
     const struct ha_capacity *c = d->focus->c;
     const struct ha_node_set today = set_at(arena, c, NULL, pools);
+    const struct ha_node_set needed = set_at(arena, c, ha_capacity_advised(c), pools);
     const bool grows = set_at(arena, c, d->order, pools).n_nodes > today.n_nodes;
     const struct ha_node_set planned =
         set_at(arena, c, grows ? d->order : d->saving, pools);
+    struct ha_node_set *set =
+        add_set(f, today, name, grows ? HA_SET_TOO_FEW : HA_SET_TODAY);
 
-    add_set(f, today, name, grows ? HA_SET_TOO_FEW : HA_SET_TODAY);
     if (planned.n_nodes != today.n_nodes) {
-        add_set(f, planned, name,
-                grows || d->order == NULL ? HA_SET_RECOMMENDED : HA_SET_OTHER);
+        set = add_set(f, planned, name,
+                      grows || d->order == NULL ? HA_SET_RECOMMENDED : HA_SET_OTHER);
+    }
+    if (needed.n_nodes == 0 || d->growth != NULL) {
+        return;
+    }
+    if (memcmp(set->n_in_zone, needed.n_in_zone, sizeof(needed.n_in_zone)) == 0) {
+        set->fullness = needed.fullness;
+    } else {
+        add_set(f, needed, name, HA_SET_OTHER);
     }
 }
 
@@ -184,8 +192,7 @@ static void add_state(struct ha_pool_headroom *h, const struct ha_pools *all,
 
     *state = (struct ha_pool_state){set.n_nodes, .usable = left[HA_RESERVE_FIT],
                                     left[h->reserve]};
-    h->has_waiting_pods = use[i].after[h->reserve].requested_frac * state->left <
-                          SAME_FRAC * h->requested;
+    h->waiting = use[i].after[h->reserve].waiting[h->resource];
     for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
         state->n_zones += set.n_in_zone[z] > 0;
     }
@@ -261,6 +268,7 @@ static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
     } else if (changes(c, own, i) && (d->chosen == NULL || d->chosen == d->focus)) {
         add_state(&h, c->pools, own->pool, i);
     }
+    h.requested -= h.waiting;
     h.n_states = shows_verdict(&h, c) ? h.n_states : 0;
     return h;
 }
@@ -274,7 +282,6 @@ ha_capacity_figures_of(struct sim_arena *arena, const struct ha_capacity_decisio
     if (d->focus->c->is_partial) {
         return f;
     }
-    f->fullness_heading = ha_fullness_heading(d->focus->c);
     f->is_assumed = d->focus->variant->target->design.host.is_default;
     const bool has_rows = d->table.row->alternative != NULL;
 

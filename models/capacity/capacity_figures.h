@@ -5,14 +5,15 @@
 
 #include "models/capacity/capacity_table.h"
 
-/* Each pool has two rows at most. That is more than the alternatives and today need. */
-#define HA_MOST_NODE_SETS (2 * HA_MOST_POOLS)
+/* Each pool has three rows at most. That is more than the alternatives and today
+ * need. */
+#define HA_MOST_NODE_SETS (3 * HA_MOST_POOLS)
 
 /* What a set of nodes is to the decision. */
 enum ha_set_role {
     HA_SET_TODAY,
     HA_SET_TOO_FEW, /* It is today's, and more nodes are needed. */
-    HA_SET_OTHER,   /* It is an alternative, or a saving beside an order. */
+    HA_SET_OTHER,   /* It is an alternative, a count, or a saving beside an order. */
     HA_SET_RECOMMENDED
 };
 
@@ -44,9 +45,10 @@ struct ha_pool_headroom {
     enum ha_sched_resource resource;
     enum ha_reserve reserve;
     const char *failure; /* such as "a zone outage"; NULL for HA_RESERVE_FIT */
-    double requested;
-    bool has_waiting_pods; /* In the failure, some pods wait for their node. */
-    uint32_t n_states;     /* Today's comes first, and then the planned one, if any. */
+    /* The requests of the pods that need room, and of those that wait for a failed
+     * zone. */
+    double requested, waiting;
+    uint32_t n_states; /* Today's comes first, and then the planned one, if any. */
     struct ha_pool_state {
         uint32_t n_nodes, n_zones;
         double usable, left; /* before and after the failure */
@@ -55,8 +57,7 @@ struct ha_pool_headroom {
 };
 
 struct ha_capacity_figures {
-    bool is_assumed;              /* True if nines has assumed "today's" nodes. */
-    const char *fullness_heading; /* It names the failure that all sets are shown in. */
+    bool is_assumed; /* True if nines has assumed "today's" nodes. */
     uint32_t n_sets;
     struct ha_node_set set[HA_MOST_NODE_SETS];
     /* It has no states if no pool's sums show what the verdict found. */

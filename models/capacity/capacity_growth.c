@@ -114,7 +114,7 @@ static void find_ends(struct ha_growth *g, const struct ha_capacity_request *req
     const int32_t fewest = request->is_plain ? (int32_t)g->wish.from : 1;
     int32_t most = HA_MOST_TENANTS;
 
-    for (int i = 0; i <= (int)ha_capacity_top(last) && most >= fewest; i++) {
+    for (int i = 0; i <= (int)ha_capacity_widest(last) && most >= fewest; i++) {
         const struct ha_nodes_needed *needed = &last->needed[i];
         struct ending e = {request, (enum ha_reserve)i, needed->is_enough, false};
         const double guess =
@@ -135,7 +135,7 @@ static void find_ends(struct ha_growth *g, const struct ha_capacity_request *req
             1;
         g->most_tenants[i] = most >= fewest ? (uint32_t)most : 0;
     }
-    for (int i = 0; i <= (int)ha_capacity_top(last); i++) {
+    for (int i = 0; i <= (int)ha_capacity_widest(last); i++) {
         g->is_enough[i] = last->needed[i].is_enough || last->needed[i].n == 0;
     }
 }
@@ -420,7 +420,7 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
         g->point->today.has_stops =
             !ha_capacity_tolerates(&end, (struct ha_settings){0}, top, NULL, arena);
     }
-    for (int i = 0; i < HA_N_RESERVES && g->point[g->asked].needed[i].n > 0; i++) {
+    for (int i = 0; i <= (int)top && g->point[g->asked].needed[i].n > 0; i++) {
         g->aim = (enum ha_reserve)i;
     }
     rc = search_today(&w);

@@ -8,13 +8,14 @@
  */
 #include "models/capacity/assumed_sizes.h"
 #include "models/capacity/capacity_decision.h"
+#include "models/design/instance_types.h"
 #include "models/drills/outside_losses.h"
 #include "models/lint/finding_words.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 #include "sim/check.h"
 
-#define MOST_LINES (28 + HA_MOST_POOLS) /* without the warnings of the input */
+#define MOST_LINES (32 + HA_MOST_POOLS) /* without the warnings of the input */
 
 #define SMALLER_FRAC 0.9 /* Types of one size differ by less, in what they reserve. */
 
@@ -46,6 +47,20 @@ static const char *about(struct sim_arena *arena, const struct ha_capacity_decis
     }
     return d->n > 1 && row != d->chosen ? TEXT("With %s, %s.", row->name, clause)
                                         : ha_sentence_of(arena, clause);
+}
+
+/* A what-if on zones or types is judged on nodes that nines derives from today's. They
+ * are in no row, so no sentence describes them. */
+static bool has_unlisted_nodes(const struct ha_capacity_decision *d,
+                               const struct ha_alternative *row)
+{
+    const struct ha_target *running = row->variant->request.running;
+    const struct ha_host *host = &row->variant->target->design.host;
+
+    return running != NULL && !row->variant->is_current &&
+           d->question.ask != HA_ASK_ENOUGH &&
+           (d->question.varies_type || host->n_nodes != running->design.host.n_nodes ||
+            host->n_zones != running->design.host.n_zones);
 }
 
 /* ---- outages that headroom does not prevent ---- */
@@ -109,7 +124,11 @@ static const char *effect_words(struct sim_arena *arena, const struct ha_fleet_c
 static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const struct ha_alternative *row = d->starred != NULL ? d->starred : d->focus;
-    const struct ha_fleet_case *c = row->fleet;
+    const struct ha_capacity *load = d->starred != NULL ? d->starred_load : row->c;
+    const bool is_early = row->point != NULL &&
+                          row->fleet->part->cause.failure == HA_RESERVE_FIT &&
+                          d->starred != NULL;
+    const struct ha_fleet_case *c = is_early ? row->variant->c : row->fleet;
     const struct ha_standing *s = &c->capacity.today;
     const char *place = "";
     const char *cause = cause_words(arena, c, &place);
@@ -132,8 +151,9 @@ static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
                               cause != NULL ? ": " : "", cause != NULL ? cause : "");
 
     if (d->starred != NULL) {
-        const char *where = ha_capacity_advised(row->c)->is_tolerant && !s->has_stops &&
-                                    c->n_seeds_down == 0
+        const char *where = ha_capacity_advised(load)->is_tolerant &&
+                                    ha_capacity_advised(row->c)->is_tolerant &&
+                                    !s->has_stops && c->n_seeds_down == 0
                                 ? TEXT("with only the nodes for %s",
                                        ha_reserve_name(arena, s, HA_RESERVE_NODE))
                                 : "even with enough nodes";
@@ -141,8 +161,8 @@ static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
         ha_line_add_both(
             d, label, about(arena, d, row, TEXT("%s, %s", where, effect)),
             about(arena, d, row, TEXT("%s (*), %s%s", where, effect, place)));
-    } else if (!d->is_new && c->n_parts > 0 && s->lack == HA_LACKS_NOTHING &&
-               (s->has_stops || c->n_seeds_down > 0)) {
+    } else if (!d->is_new && !has_unlisted_nodes(d, row) && c->n_parts > 0 &&
+               s->lack == HA_LACKS_NOTHING && (s->has_stops || c->n_seeds_down > 0)) {
         const char *text = TEXT("On %s %s, %s", s->whose,
                                 ha_counted(arena, s->n_nodes, "node"), effect);
 
@@ -172,6 +192,26 @@ static const char *lacking_words(struct sim_arena *arena,
     return TEXT("%s%s%s: %s", words.lead, when,
                 row->variant->is_current ? "" : TEXT(" with %s", row->variant->title),
                 words.reason);
+}
+
+static void add_lacking(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_alternative *row = d->lacking;
+    const char *text = row != d->told ? lacking_words(arena, row) : NULL;
+
+    if (has_unlisted_nodes(d, row)) {
+        text = TEXT("Exit code 3 comes from the alternative with %s%s.", row->name,
+                    d->focus->is_current ? ", and not from today's cluster" : "");
+        ha_line_add_both(d, HA_IN_HEAD, NULL, d->passes ? NULL : text);
+        return;
+    }
+    /* A slide does not warn of the shortage that its order mends. */
+    ha_line_add_both(d, HA_IN_HEAD, d->order != NULL ? NULL : text, text);
+    if (d->passes && row->lacking->spills) {
+        ha_line_add(d, HA_IN_HEAD,
+                    "Without more nodes, the cluster passes only if pods can move to "
+                    "other pools.");
+    }
 }
 
 static void add_assumed_size(struct ha_capacity_decision *d, struct sim_arena *arena,
@@ -220,16 +260,8 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
     if (d->guessed != NULL) {
         add_guess(d, arena);
     }
-    if (d->lacking != NULL && d->lacking != d->told) {
-        const char *text = lacking_words(arena, d->lacking);
-
-        /* A slide does not warn of the shortage that its order mends. */
-        ha_line_add_both(d, HA_IN_HEAD, d->order != NULL ? NULL : text, text);
-    }
-    if (d->passes && d->lacking != NULL && d->lacking->lacking->spills) {
-        ha_line_add(d, HA_IN_HEAD,
-                    "Without more nodes, the cluster passes only if pods can move to "
-                    "other pools.");
+    if (d->lacking != NULL) {
+        add_lacking(d, arena);
     }
     if (d->focus->c->is_load_unknown) {
         ha_line_add_both(
@@ -244,7 +276,7 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
         const struct ha_alternative *row = &d->row[i];
         const char *waiting = ha_autoscaled_words(arena, row);
 
-        if (waiting != NULL &&
+        if (waiting != NULL && !d->is_new && !has_unlisted_nodes(d, row) &&
             (d->question.ask != HA_ASK_CHEAPEST || row == d->focus)) {
             ha_line_add(
                 d, HA_IN_HEAD,
@@ -258,57 +290,32 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
 
 /* ---- warnings ---- */
 
-/* Returns the cluster that a row has under one of its loads. */
-static const struct ha_nodes_needed *size_at(const struct ha_capacity_decision *d,
-                                             const struct ha_alternative *row,
-                                             const struct ha_capacity *c)
-{
-    if (d->question.ask == HA_ASK_ENOUGH) {
-        return &row->size;
-    }
-    return d->n > 1 ? ha_capacity_least(c) : ha_capacity_order(c);
-}
-
-/* Returns the nodes of pool i under a load if they exceed its maximum, and else 0. */
-static uint32_t too_many(const struct ha_capacity_decision *d,
-                         const struct ha_alternative *row, const struct ha_capacity *c,
-                         uint32_t i)
-{
-    const struct ha_pool *p = &c->pools->pool[i];
-    const struct ha_nodes_needed *size = size_at(d, row, c);
-    const uint32_t n = size->n > 0 ? size->pool[i].n_nodes : 0;
-
-    return p->n_limit > 0 && n > p->n_limit && (d->n > 1 || n > p->n_nodes) ? n : 0;
-}
-
 /* Says from which load on a pool of the row exceeds its maximum; or returns NULL. */
 static const char *maximum_words(struct sim_arena *arena,
                                  const struct ha_capacity_decision *d,
                                  const struct ha_alternative *row, uint32_t i)
 {
-    const struct ha_growth *g = row->variant->growth;
-    const bool has_points = row->point != NULL && row->point == g->point;
-    const struct ha_capacity *c = has_points ? g->point : row->c;
+    const struct ha_pool *pool = &row->c->pools->pool[i];
+    const struct ha_schedule *s = &row->schedule;
 
-    while (has_points && c < &g->point[g->n_points - 1] &&
-           too_many(d, row, c, i) == 0) {
-        c++;
+    for (const struct ha_period *p = s->period;
+         p < s->period + s->n && pool->n_limit > 0; p++) {
+        const struct ha_nodes_needed *size =
+            d->question.ask == HA_ASK_ENOUGH ? &row->size : &p->size;
+        const uint32_t n = size->n > 0 ? size->pool[i].n_nodes : 0;
+        const char *when =
+            p->month > 0 ? TEXT(" in month %u", p->month)
+                         : TEXT(" with %s", ha_tenants_words(arena, &p->load->today,
+                                                             p->load->n_tenants));
+
+        if (n > pool->n_limit && (d->n > 1 || n > pool->n_nodes)) {
+            return TEXT("the maximum of %s for %s is too low: %u are needed%s",
+                        ha_counted(arena, pool->n_limit, "node"),
+                        ha_pool_words(arena, row->c->pools, i), n,
+                        row->point != NULL ? when : "");
+        }
     }
-    if (has_points && g->beyond != NULL && g->beyond->n_tenants < c->n_tenants &&
-        too_many(d, row, g->beyond, i) > 0) {
-        c = g->beyond;
-    }
-    if (too_many(d, row, c, i) == 0) {
-        return NULL;
-    }
-    return TEXT("the maximum of %s for %s is too low: %u are needed%s",
-                ha_counted(arena, c->pools->pool[i].n_limit, "node"),
-                ha_pool_words(arena, c->pools, i), too_many(d, row, c, i),
-                has_points && g->wish.monthly_frac > 0 && c > g->point
-                    ? TEXT(" in month %td", c - g->point)
-                : row->point != NULL
-                    ? TEXT(" with %s", ha_tenants_words(arena, &c->today, c->n_tenants))
-                    : "");
+    return NULL;
 }
 
 /* Names the maxima that the chosen row exceeds. If none is chosen, they are those of
@@ -355,7 +362,7 @@ static void add_unordered(struct ha_capacity_decision *d, struct sim_arena *aren
     for (uint32_t i = 0; i < c->pools->n && c->order.n > 0; i++) {
         const uint32_t n = c->order.count[i];
 
-        if (n < count[i] && count[i] < n + ha_pool_n_zones(&c->pools->pool[i]) &&
+        if (n < count[i] && count[i] < n + ha_capacity_step(c, i) &&
             !c->use[i].is_shared) {
             ha_line_add_both(
                 d, HA_IN_HEAD, NULL,
@@ -387,8 +394,7 @@ static void add_luck(struct ha_capacity_decision *d, struct sim_arena *arena)
          i++) {
         const char *large = c->limit[ha_capacity_top(c)][i].large_pod;
 
-        if (fresh->count[i] >=
-            c->order.count[i] + ha_pool_n_zones(&c->pools->pool[i])) {
+        if (fresh->count[i] >= c->order.count[i] + ha_capacity_step(c, i)) {
             ha_line_add(
                 d, HA_LABEL_WARNING,
                 TEXT("Today's pods are better placed than the scheduler would place "
@@ -422,7 +428,7 @@ static void add_eviction(struct ha_capacity_decision *d, struct sim_arena *arena
 }
 
 /* Every node pays for its DaemonSets, which only a dump shows. Without one, a type
- * looks too good beside one that needs no more nodes, and has larger ones. */
+ * looks too good beside one that needs fewer and larger nodes. */
 static void add_daemonsets(struct ha_capacity_decision *d)
 {
     const struct ha_alternative *own = d->chosen;
@@ -434,7 +440,7 @@ static void add_daemonsets(struct ha_capacity_decision *d)
     }
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
         for (int r = 0;
-             r <= HA_SCHED_OF_MEMORY && row->size.n > 0 && row->size.n <= own->size.n;
+             r <= HA_SCHED_OF_MEMORY && row->size.n > 0 && row->size.n < own->size.n;
              r++) {
             is_smaller |= own->size.pool->of[r].offer <
                           SMALLER_FRAC * row->size.pool->of[r].offer;
@@ -447,16 +453,30 @@ static void add_daemonsets(struct ha_capacity_decision *d)
     }
 }
 
+static void add_unstated(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    static const char *const names[] = {NULL, "CPU", "memory", "CPU and no memory"};
+
+    if (d->unstated != 0) {
+        ha_line_add(
+            d, HA_LABEL_WARNING,
+            TEXT("The stated load has no %s, so your real pods may need more nodes.",
+                 names[d->unstated]));
+    }
+}
+
 static void add_warnings(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const struct ha_alternative *focus = d->focus;
     const struct ha_fleet_case *today =
         d->growth != NULL ? focus->variant->c : focus->fleet;
     const struct ha_design *design = &focus->variant->target->design;
+    struct ha_instance_type type;
 
     add_maxima(d, arena);
+    add_unstated(d, arena);
     add_daemonsets(d);
-    if (d->n == 1 && !d->is_new) {
+    if (d->planned == focus && !d->is_new && (d->n == 1 || d->order == NULL)) {
         add_unordered(d, arena);
     }
     add_luck(d, arena);
@@ -464,6 +484,14 @@ static void add_warnings(struct ha_capacity_decision *d, struct sim_arena *arena
     if (d->chosen != NULL && d->chosen->size.is_arm &&
         (d->is_new || !focus->c->is_arm)) {
         ha_line_add(d, HA_LABEL_WARNING, "All images must then be built for ARM.");
+    }
+    if (d->chosen != NULL && d->question.varies_type &&
+        d->chosen->size.pool->type != NULL &&
+        ha_instance_type_find(d->chosen->size.pool->type, &type) && type.is_burstable) {
+        ha_line_add(d, HA_LABEL_WARNING,
+                    TEXT("%s is burstable: the counts take its CPUs as whole, but a "
+                         "steady load is throttled or costs extra.",
+                         type.name));
     }
     if (d->chosen != NULL && d->chosen->c->today.n_zones < 3 &&
         focus->c->today.n_zones >= 3) {
@@ -478,9 +506,11 @@ static void add_warnings(struct ha_capacity_decision *d, struct sim_arena *arena
     ha_line_add(d, HA_LABEL_WARNING,
                 ha_control_loss_words(arena, &today->reserves.standing));
     for (uint32_t i = 0; i < design->n_warnings; i++) {
-        ha_line_add(
-            d, design->warning_tag[i].is_unread_cluster ? HA_IN_HEAD : HA_LABEL_WARNING,
-            TEXT("%s.", ha_brief_warning(design, i)));
+        const struct ha_note_tag *tag = &design->warning_tag[i];
+        const char *text = TEXT("%s.", ha_brief_warning(design, i));
+
+        ha_line_add_both(d, tag->is_unread_cluster ? HA_IN_HEAD : HA_LABEL_WARNING,
+                         tag->kind != HA_NOTE_REMARK ? text : NULL, text);
     }
 }
 

@@ -11,6 +11,7 @@
 
 #include "models/capacity/capacity_decision.h"
 #include "models/design/listed_pods.h"
+#include "models/design/node_edit.h"
 #include "models/readers/host_notes.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
@@ -63,12 +64,14 @@ static void note_nodes(struct noter *n)
     const char *who = NULL;
     uint32_t n_cordoned = 0;
     bool lacks_disk = false;
+    bool has_discount = false;
 
     for (const struct ha_host_node *p = host->node; p < host->node + host->n_nodes;
          p++) {
         if (ha_is_true_at(p->object, "spec.unschedulable")) {
             who = ++n_cordoned > 1 ? TEXT("%u nodes", n_cordoned) : p->name;
         }
+        has_discount |= p->has_guessed_discount;
         lacks_disk |=
             ha_yaml_at(p->object, "status.allocatable.ephemeral-storage") == NULL;
     }
@@ -81,6 +84,12 @@ static void note_nodes(struct noter *n)
                 ASSUMED("of unequal nodes, the emptiest go and the commonest is added"),
                 NULL);
         }
+    }
+    if (has_discount) {
+        note(n,
+             ha_assumed(HA_MAJOR, "spot costs %.0f%% of the list price",
+                        100 * HA_SPOT_PRICE),
+             NULL);
     }
     if (who != NULL) {
         note(n, ASSUMED("the cordon on %s stays", ha_short(who, 60).s),
@@ -99,38 +108,13 @@ static void note_nodes(struct noter *n)
     }
 }
 
-/* A what-if changes only the workers, unless it is on zones. Names their pool. */
-static void note_workers(struct noter *n)
-{
-    const struct ha_pools *all = n->c->capacity.pools;
-    const struct ha_yaml *what_if = ha_yaml_get(n->design->host_values, "whatIf");
-    const uint32_t n_keys = n->design->host.is_reshaped ? what_if->n : 0;
-    const bool has_zones = ha_yaml_get(what_if, "zones") != NULL;
-
-    if (all->n > 1 && all->pool[0].node->is_worker && !all->pool[1].node->is_worker &&
-        n_keys > has_zones) {
-        const char *name = ha_pool_name(n->arena, all->pool);
-
-        note(n, ASSUMED("what-ifs that name no pool change %s", name), NULL);
-    }
-}
-
 /* ---- failures ---- */
 
-/* N+1 gives room to the pods that a drain moves, but buys no node for a pod whose
- * volume or rules allow no move. */
 static void note_drains(struct noter *n)
 {
     const struct ha_host *host = &n->design->host;
-    const struct ha_nodes_needed *needed = &n->c->capacity.needed[HA_RESERVE_NODE];
     const char *spares = TEXT("--set host.spareNodes=%u", host->drain_batch + 1);
 
-    if (needed->waiting != NULL) {
-        const struct ha_name name = ha_short(needed->waiting, 36);
-
-        note(n, ASSUMED("on %u nodes, %s may wait in a drain", needed->n, name.s),
-             "no node is added for a pod whose volume or rules allow no other node");
-    }
     if (!host->drain_surges && host->drain_batch > 1 &&
         host->drain_batch > host->n_spare_nodes) {
         note(n, LEFT_OUT("%u drains at once%s", host->drain_batch, flag(n, spares)),
@@ -142,7 +126,9 @@ static void note_failures(struct noter *n, const struct ha_alternative *row)
 {
     const struct ha_reserves *r = &n->c->reserves;
 
-    if (n->aim != HA_RESERVE_ZONE) {
+    if (row->variant->request.survive == HA_RESERVE_NODE) {
+        note(n, LEFT_OUT("zone outages"), NULL);
+    } else if (n->aim != HA_RESERVE_ZONE) {
         note(n, ASSUMED("all nodes are in one zone, so only node failures are judged"),
              NULL);
     }
@@ -277,10 +263,9 @@ static void note_row(struct noter *n, const struct ha_alternative *row)
     if (c->n_parts > 0) {
         note_tenants(n, has_usage);
     }
-    note_workers(n);
     note_failures(n, row);
     if (ha_counted_part(row, &row->size).is_price_estimate &&
-        row->c != &row->fleet->capacity) {
+        row->size.eviction.n_nodes == 0 && row->c != &row->fleet->capacity) {
         ha_notes_put(&n->notes, n->arena, ha_price_note(n->arena, row->name));
     }
     if (c->n_parts == 0) {
@@ -305,7 +290,8 @@ struct ha_notes ha_capacity_notes(struct sim_arena *arena,
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
         note_row(&n, row);
     }
-    if (d->is_new && d->question.n_variants == 1 && d->row->c->today.n_zones > 1) {
+    if (d->question.assumes_zones && d->question.n_variants == 1 &&
+        d->row->c->today.n_zones > 1) {
         note(&n, ASSUMED("the nodes are in %u zones", d->row->c->today.n_zones), NULL);
     }
     if (running != NULL) { /* Some notes are made only when the files are parsed. */

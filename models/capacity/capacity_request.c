@@ -65,6 +65,7 @@ int ha_capacity_place_as(struct ha_fleet *fleet, const struct ha_capacity_reques
     }
     order.n_designs = q->n_targets;
     order.design = list;
+    order.survive = q->survive;
     order.running = running;
     order.has_tenants = !q->is_plain;
     order.n_wanted = q->is_plain ? none : q->n_wanted;
@@ -78,7 +79,11 @@ int ha_capacity_place(struct ha_fleet *fleet, const struct ha_capacity_request *
                       uint64_t seed, struct sim_err *err)
 {
     return ha_capacity_place_as(
-        fleet, q, (struct ha_fleet_order){.seed = seed, .reserve = HA_RESERVE_ZONE},
+        fleet, q,
+        (struct ha_fleet_order){.seed = seed,
+                                .reserve = q->survive == HA_RESERVE_NODE
+                                               ? HA_RESERVE_NODE
+                                               : HA_RESERVE_ZONE},
         err);
 }
 
@@ -98,9 +103,32 @@ int ha_capacity_find(struct ha_capacity *out, struct sim_arena *arena,
     return rc;
 }
 
-enum ha_reserve ha_capacity_top(const struct ha_capacity *c)
+uint32_t ha_capacity_of_new(struct sim_arena *arena,
+                            const struct ha_capacity_request *q)
+{
+    struct ha_capacity c;
+
+    if (ha_capacity_find(&c, arena, q, &(struct sim_err){0}) != 0) {
+        return 0;
+    }
+    return (uint32_t)fmax(ha_capacity_least(&c)->n, c.today.n_nodes);
+}
+
+enum ha_reserve ha_capacity_widest(const struct ha_capacity *c)
 {
     return c->today.n_zones > 1 ? HA_RESERVE_ZONE : HA_RESERVE_NODE;
+}
+
+enum ha_reserve ha_capacity_top(const struct ha_capacity *c)
+{
+    return c->today.aim == HA_RESERVE_NODE ? HA_RESERVE_NODE : ha_capacity_widest(c);
+}
+
+uint32_t ha_capacity_step(const struct ha_capacity *c, uint32_t pool)
+{
+    return ha_capacity_top(c) == HA_RESERVE_ZONE
+               ? ha_pool_n_zones(&c->pools->pool[pool])
+               : 1;
 }
 
 const struct ha_nodes_needed *ha_capacity_advised(const struct ha_capacity *c)
@@ -124,11 +152,11 @@ const struct ha_nodes_needed *ha_capacity_least(const struct ha_capacity *c)
 enum ha_reserve ha_capacity_setting(const struct ha_capacity *c, uint32_t pool)
 {
     const uint32_t leader = c->pools->pool[pool].leader;
-    const double n_zones = ha_pool_n_zones(&c->pools->pool[leader]);
+    const double step = ha_capacity_step(c, leader);
     enum ha_reserve r = ha_capacity_top(c);
 
-    while (r > HA_RESERVE_FIT && ceil(c->needed[r - 1].count[leader] / n_zones) ==
-                                     ceil(c->needed[r].count[leader] / n_zones)) {
+    while (r > HA_RESERVE_FIT && ceil(c->needed[r - 1].count[leader] / step) ==
+                                     ceil(c->needed[r].count[leader] / step)) {
         r--;
     }
     return r;
@@ -165,7 +193,7 @@ void ha_capacity_raise(struct ha_capacity *c, const struct ha_capacity *smaller)
 {
     for (int i = 0; i < HA_N_RESERVES; i++) {
         if (c->needed[i].n > 0 && c->needed[i].n < smaller->needed[i].n &&
-            (c->order.n <= smaller->order.n || i < (int)ha_capacity_top(c)) &&
+            (c->order.n <= smaller->order.n || i != (int)ha_capacity_top(c)) &&
             c->needed[i].is_enough == smaller->needed[i].is_enough) {
             const bool is_tolerant = c->needed[i].is_tolerant;
 

@@ -96,9 +96,10 @@ static void find_sizes(struct ha_size_search *s, const struct ha_reserves *today
 {
     const struct ha_capacity_request *q = s->request;
     const enum ha_reserve top = ha_capacity_top(s->out);
+    const enum ha_reserve widest = ha_capacity_widest(s->out);
     struct whole order = {
         size_unknown(s),
-        {s, HA_ALL_POOLS, .kept_up = top, .is_fresh = true, .only_measures = true},
+        {s, HA_ALL_POOLS, .kept_up = widest, .is_fresh = true, .only_measures = true},
         false};
     struct whole least = order;
     struct whole needed[HA_N_RESERVES] = {order, order, order};
@@ -122,7 +123,7 @@ static void find_sizes(struct ha_size_search *s, const struct ha_reserves *today
         s->out->left_to_autoscaler |= needed_autoscalers(&p.test[top], p.order);
         join(&least, &p.test[top], p.least);
         has_least |= p.least != p.needed[top];
-        for (int r = 0; r <= (int)top; r++) {
+        for (int r = 0; r <= (int)widest; r++) {
             join(&needed[r], &p.test[r], p.needed[r]);
         }
     }
@@ -137,7 +138,7 @@ static void find_sizes(struct ha_size_search *s, const struct ha_reserves *today
     if (has_least) {
         describe(&s->out->least, &least, has_drills);
     }
-    for (int r = (int)top; r >= 0; r--) {
+    for (int r = (int)widest; r >= 0; r--) {
         describe(&s->out->needed[r], &needed[r], has_drills);
     }
 }

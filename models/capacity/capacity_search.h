@@ -50,6 +50,7 @@ struct ha_capacity_request {
     /* The load of a plain cluster as a multiple of today's, if n_wanted[0] only rounds
      * it; or 0. */
     double load_frac;
+    enum ha_reserve survive; /* as in struct ha_fleet_order */
 };
 
 /* Returns a copy of the request with a total of n tenants, which are divided among the
@@ -103,9 +104,6 @@ struct ha_nodes_needed {
     /* Names what the next smaller size runs out of, such as "cpu", or is NULL if there
      * is no smaller size. If n is 0, it names what even the largest size lacks. */
     const char *short_of;
-    /* Names a workload whose pod fits on no other node when its node is drained. It is
-     * NULL if there is no such workload. */
-    const char *waiting;
     /* An array with the usage of each pool at this size, or NULL if n is 0. */
     const struct ha_pool_use *pool;
     uint32_t count[HA_MOST_POOLS]; /* The nodes of each leader, as in ha_size_count. */
@@ -177,9 +175,16 @@ struct ha_capacity {
 
 /* Returns the largest reserve that the cluster can have. That is N+1 if it has only one
  * zone, and otherwise the reserve for a zone outage. */
+enum ha_reserve ha_capacity_widest(const struct ha_capacity *capacity);
+
+/* Returns the reserve that the order is for: the widest, unless the user asks for
+ * less. */
 enum ha_reserve ha_capacity_top(const struct ha_capacity *capacity);
 
-/* Returns the smallest size that has the largest possible reserve (ha_capacity_top). */
+/* Returns the nodes by which a pool's count for that reserve rises at a time. */
+uint32_t ha_capacity_step(const struct ha_capacity *capacity, uint32_t pool);
+
+/* Returns the smallest size that has the reserve of ha_capacity_top. */
 const struct ha_nodes_needed *ha_capacity_advised(const struct ha_capacity *capacity);
 
 /* Returns the size to plan for: today's cluster plus the nodes that must be added, so
@@ -226,6 +231,11 @@ int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
 /* Places the request's pods on today's nodes, and then calls ha_capacity_search. */
 int ha_capacity_find(struct ha_capacity *out, struct sim_arena *arena,
                      const struct ha_capacity_request *request, struct sim_err *err);
+
+/* Returns the nodes with which a new cluster starts, or 0 if its pods cannot be placed.
+ * The request's cluster is the smallest one allowed. */
+uint32_t ha_capacity_of_new(struct sim_arena *arena,
+                            const struct ha_capacity_request *request);
 
 /* ---- growth (capacity_growth.c) ---- */
 

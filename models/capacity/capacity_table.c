@@ -4,20 +4,26 @@
  * a heading in ha_nodes_headings, and set its text in fill_pool, fill_load or
  * fill_alternative.
  *
- * With several pools, a row for a load shows the order and not the smallest totals: in
- * these, a pool that shrinks would hide one that grows.
+ * A row for a period shows the nodes that run, with their price and fullness. The
+ * counts beside them say what its load needs.
  */
 #include "models/capacity/capacity_table.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "models/capacity/capacity_figures.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 #include "sim/check.h"
 
-#define MOST_ROWS   8 /* of a growth */
+#define MOST_ROWS   8 /* of a range of tenants */
 #define MOST_LISTED 4 /* pools in one cell */
+
+/* The sizes of a table on a terminal, in columns of text. */
+#define MOST_WIDTH 100
+#define GAP        2
+#define LONG_TEXT  16 /* A longer heading or name may take two lines. */
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -32,6 +38,7 @@ enum column {
     KEPT,
     NOW,
     ORDER,
+    PLANNED,
     AFTER_NODE,
     AFTER_ZONE,
     MOST_NODE,
@@ -51,6 +58,8 @@ enum column {
     /* These name a column in some tables, or the rows. */
     MIN_SIZE = N_COLUMNS,
     SPARES,
+    AFTER_SPARES,
+    MOST_SPARES,
     POOL,
     MONTH,
     ALTERNATIVE
@@ -67,6 +76,7 @@ const char *const ha_nodes_headings[] = {[LOAD] = "load",
                                          [KEPT] = "with min sizes",
                                          [NOW] = "needed now",
                                          [ORDER] = "nodes",
+                                         [PLANNED] = "planned",
                                          [AFTER_NODE] =
                                              "requested after a node failure",
                                          [AFTER_ZONE] = "requested after a zone outage",
@@ -84,6 +94,8 @@ const char *const ha_nodes_headings[] = {[LOAD] = "load",
                                          [EVICTED] = "pending if evicted",
                                          [MIN_SIZE] = "min size",
                                          [SPARES] = "N+spares",
+                                         [AFTER_SPARES] = "requested after the failure",
+                                         [MOST_SPARES] = "max usage for the failure",
                                          [POOL] = "pool",
                                          [MONTH] = "month",
                                          [ALTERNATIVE] = "alternative",
@@ -108,16 +120,6 @@ static const char *count_cell(struct sim_arena *arena, struct ha_nodes_needed si
 {
     return size.n > 0 ? TEXT("%u%s", size.n, size.is_tolerant ? "" : "*")
                       : ha_no_count_cell(&size);
-}
-
-bool ha_has_star(const struct ha_capacity *c)
-{
-    bool has = false;
-
-    for (int i = 0; i < HA_N_RESERVES; i++) {
-        has |= c->needed[i].n > 0 && !c->needed[i].is_tolerant;
-    }
-    return has;
 }
 
 uint64_t ha_counted_pools(const struct ha_alternative *row)
@@ -151,11 +153,6 @@ struct ha_nodes_needed ha_counted_part(const struct ha_alternative *row,
 static int fullness_column(const struct ha_capacity *c, enum ha_reserve failure)
 {
     return (c->is_load_unknown ? MOST_NODE : AFTER_NODE) + (failure == HA_RESERVE_ZONE);
-}
-
-const char *ha_fullness_heading(const struct ha_capacity *c)
-{
-    return ha_nodes_headings[fullness_column(c, ha_capacity_top(c))];
 }
 
 /* Returns the usage, in whole percent, up to which pool i tolerates a failure. */
@@ -221,24 +218,18 @@ static const char *cost_cell(struct sim_arena *arena, double usd, bool is_estima
     return usd > 0 ? TEXT("%s%s", ha_money(usd).s, is_estimate ? " (est.)" : "") : "-";
 }
 
-/* Says when the loads from `first` on reach the load `full`, which may be NULL. */
-static const char *date_cell(struct sim_arena *arena, const struct ha_capacity *first,
-                             const struct ha_capacity *full)
+static const char *date_cell(struct sim_arena *arena, uint32_t month)
 {
-    if (full == NULL) {
-        return NULL;
-    }
-    return full == first ? "now" : TEXT("month %u", (uint32_t)(full - first));
+    return month == 0 ? "now" : TEXT("month %u", month);
 }
 
-/* Returns the first of n rising loads for which a pool needs more than `limit` nodes,
- * or NULL. */
-static const struct ha_capacity *
-find_outgrown(const struct ha_capacity *load, uint32_t n, uint32_t pool, uint32_t limit)
+/* Says when a pool first grows; or returns NULL. */
+static const char *runs_out_cell(struct sim_arena *arena, const struct ha_schedule *s,
+                                 uint32_t pool)
 {
-    for (const struct ha_capacity *c = load; c < load + n; c++) {
-        if (c->pools->pool[pool].n_nodes + ha_capacity_added(c, pool) > limit) {
-            return c;
+    for (const struct ha_period *p = s->period; p < s->period + s->n; p++) {
+        if (ha_capacity_added(p->load, pool) > 0) {
+            return date_cell(arena, p->month);
         }
     }
     return NULL;
@@ -265,10 +256,8 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     const struct ha_capacity *c = row->c;
     const struct ha_pool *p = row->pool;
     const uint32_t i = (uint32_t)(p - c->pools->pool);
-    const uint32_t n = row->months != NULL ? row->months->n_points : 1;
     const enum ha_sched_resource r = ha_pool_scarcest(&c->use[i]);
     const double frac = ha_pool_requested_frac(&c->use[i], r);
-    const struct ha_capacity *full = find_outgrown(c, n, i, p->n_nodes);
 
     cell[TYPE] = p->n_nodes > 0 ? c->use[i].type : ha_node_type_words(arena, p->node);
     cell[TODAY] = TEXT("%u", p->n_nodes);
@@ -286,8 +275,9 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
         cell[k == HA_RESERVE_ZONE ? ZONE : NODE] = pool_count(arena, c, k, i);
     }
     if (row->months != NULL) {
-        cell[RUNS_OUT] = date_cell(arena, c, full);
-        cell[LATER] = pool_count(arena, &c[n - 1], ha_capacity_top(c), i);
+        cell[RUNS_OUT] = runs_out_cell(arena, row->months, i);
+        cell[LATER] = pool_count(arena, row->months->period[row->months->n - 1].load,
+                                 ha_capacity_top(c), i);
     }
     if (p->n_least > 0 && ha_capacity_least(c) != ha_capacity_advised(c)) {
         cell[KEPT] = TEXT("%u", p->n_least);
@@ -295,7 +285,7 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     if (p->has_autoscaler && row->months == NULL) { /* Growth leaves it no width. */
         cell[MAXIMUM] =
             TEXT("%u%s", p->n_most,
-                 find_outgrown(c, n, i, p->n_most) != NULL ? ", too low" : "");
+                 p->n_nodes + ha_capacity_added(c, i) > p->n_most ? ", too low" : "");
     }
 }
 
@@ -312,9 +302,8 @@ static void fill_counts(const char **cell, struct sim_arena *arena,
         ha_counted_part(row->alternative, ha_capacity_advised(c)).short_of);
 }
 
-/* Returns "apps 9, search 9"; or NULL if that would only repeat the total. */
-static const char *by_pool_cell(struct sim_arena *arena, const struct ha_pools *all,
-                                const struct ha_nodes_needed *size)
+const char *ha_by_pool_cell(struct sim_arena *arena, const struct ha_pools *all,
+                            const struct ha_nodes_needed *size, bool names_changes)
 {
     uint32_t n_left = size->n;
     const char *list = "";
@@ -322,30 +311,33 @@ static const char *by_pool_cell(struct sim_arena *arena, const struct ha_pools *
     if (n_left == 0 || all->n == 0 || size->pool->n_nodes == n_left) {
         return NULL;
     }
-    for (uint32_t i = 0; i < all->n && i < MOST_LISTED; i++) {
-        if (size->pool[i].n_nodes > 0) {
+    for (uint32_t i = 0; i < all->n; i++) {
+        const uint32_t n = size->pool[i].n_nodes;
+
+        if (n > 0 &&
+            (i < MOST_LISTED || (names_changes && n != all->pool[i].n_nodes))) {
             list = TEXT("%s%s%s %u", list, *list != '\0' ? ", " : "",
-                        ha_pool_name(arena, &all->pool[i]), size->pool[i].n_nodes);
+                        ha_pool_name(arena, &all->pool[i]), n);
+            n_left -= n;
         }
-        n_left -= size->pool[i].n_nodes;
     }
     return n_left > 0 ? TEXT("%s, others %u", list, n_left) : list;
 }
 
 static void fill_load(const char **cell, struct sim_arena *arena,
-                      const struct ha_nodes_row *row)
+                      const struct ha_nodes_row *row, bool has_counts)
 {
     const struct ha_capacity *c = row->c;
     const struct ha_nodes_needed *size =
-        c->pools->n > 1 ? ha_capacity_order(c) : ha_capacity_advised(c);
+        row->period != NULL ? &row->period->size : ha_capacity_advised(c);
 
     cell[LOAD] = row->months != NULL ? ha_load_cell(arena, c) : NULL;
     cell[COST] = cost_cell(arena, size->usd_month, size->is_price_estimate);
+    cell[PLANNED] = row->period != NULL ? count_cell(arena, *size) : NULL;
     fill_fullness(cell, arena, c, size, UINT64_MAX);
     if (c->pools->n > 1) {
-        cell[ORDER] = count_cell(arena, *size);
-        cell[BY_POOL] = by_pool_cell(arena, c->pools, size);
-    } else {
+        cell[BY_POOL] = ha_by_pool_cell(arena, c->pools, size, true);
+    } else if (has_counts) {
         fill_counts(cell, arena, row, HA_RESERVE_NODE);
     }
 }
@@ -366,13 +358,13 @@ static void fill_alternative(const char **cell, struct sim_arena *arena,
     cell[TOTAL] = a->counts_workers
                       ? cost_cell(arena, a->size.usd_month, a->size.is_price_estimate)
                       : NULL;
-    cell[YEAR] = a->usd_year > 0
+    cell[YEAR] = row->months != NULL && ask == HA_ASK_CHEAPEST
                      ? cost_cell(arena, a->usd_year, a->size.is_price_estimate)
                      : NULL;
     fill_counts(cell, arena, row,
                 row->months != NULL ? HA_N_RESERVES : HA_RESERVE_NODE);
-    if (row->months != NULL && ask != HA_ASK_CHEAPEST) {
-        cell[RUNS_OUT] = date_cell(arena, now, a->lacking);
+    if (row->months != NULL && ask != HA_ASK_CHEAPEST && a->lacking != NULL) {
+        cell[RUNS_OUT] = date_cell(arena, (uint32_t)(a->lacking - now));
     }
     if (ask != HA_ASK_CHEAPEST && evicted.n_nodes > 0) {
         cell[SPOT] = TEXT("%u", evicted.n_nodes);
@@ -397,7 +389,7 @@ static void fill_alternative(const char **cell, struct sim_arena *arena,
     }
     /* A group for each zone would make the cell too long. The order names them all. */
     if (!a->counts_workers && ha_pools_count_leaders(a->c->pools) == a->c->pools->n) {
-        cell[BY_POOL] = by_pool_cell(arena, a->c->pools, &a->size);
+        cell[BY_POOL] = ha_by_pool_cell(arena, a->c->pools, &a->size, false);
     }
     /* The last month's price would seem to contradict the sum, which chooses. */
     cell[COST] = cell[YEAR] == NULL ? cost : NULL;
@@ -408,16 +400,20 @@ static const char *load_heading(struct sim_arena *arena, const struct ha_standin
     return s->n_wanted > 0 ? TEXT("%ss", s->nouns.tenant) : ha_nodes_headings[LOAD];
 }
 
-/* A row without spot nodes or a shortage says so, where others have them. */
+/* A row without a second zone, spot nodes or a shortage says so, where others have
+ * them. */
 static const char *blank_cell(int column)
 {
-    return column == SPOT || column == EVICTED || column == RUNS_OUT ? "-" : "";
+    return column == ZONE || column == SPOT || column == EVICTED || column == RUNS_OUT
+               ? "-"
+               : "";
 }
 
 static void set_headings(struct ha_capacity_table *t, struct sim_arena *arena,
                          struct ha_nodes_column *all)
 {
     const struct ha_standing *s = &t->row->c->today;
+    enum ha_reserve top = HA_RESERVE_NODE;
 
     for (int k = 0; k < N_COLUMNS; k++) {
         all[k].heading = ha_nodes_headings[k];
@@ -425,16 +421,77 @@ static void set_headings(struct ha_capacity_table *t, struct sim_arena *arena,
     all[KEPT].heading = ha_nodes_headings[t->row->pool != NULL ? MIN_SIZE : KEPT];
     all[LOAD].heading = load_heading(arena, s);
     all[NODE].heading = ha_reserve_name(arena, s, HA_RESERVE_NODE);
+    for (const struct ha_nodes_row *row = t->row; row < t->row + t->n_rows; row++) {
+        if (row->c->today.n_spare != s->n_spare) {
+            all[NODE].heading = ha_nodes_headings[SPARES];
+        }
+        if (row->c->today.n_spare > 1) {
+            all[AFTER_NODE].heading = ha_nodes_headings[AFTER_SPARES];
+            all[MOST_NODE].heading = ha_nodes_headings[MOST_SPARES];
+        }
+        top = ha_capacity_top(row->c) > top ? ha_capacity_top(row->c) : top;
+    }
+    t->fullness_heading = all[fullness_column(t->row->c, top)].heading;
     if (t->row->alternative != NULL) {
         t->heading = ha_nodes_headings[ALTERNATIVE];
         all[ORDER].heading = ha_nodes_headings[t->ask == HA_ASK_ENOUGH ? ORDER : LATER];
     }
 }
 
+const char *ha_heading_end(const char *heading)
+{
+    static const char *const words[] = {" if ", " a ", " the "};
+
+    for (size_t i = 0;
+         i < sizeof(words) / sizeof(*words) && strlen(heading) > LONG_TEXT; i++) {
+        if (strstr(heading, words[i]) != NULL) {
+            return strstr(heading, words[i]) + 1;
+        }
+    }
+    return heading;
+}
+
+static int width_of(const struct ha_nodes_column *column, uint32_t n_rows)
+{
+    const char *end = ha_heading_end(column->heading);
+    double most = fmax((double)(end - column->heading) - 1, ha_text_width(end));
+
+    for (uint32_t i = 0; i < n_rows; i++) {
+        most = fmax(most, ha_text_width(column->cell[i]));
+    }
+    return GAP + (int)most;
+}
+
+/* Leaves out the least needed columns until the table fits a terminal. The name of an
+ * alternative can take several lines, but that of a pool cannot. */
+static void fit(const struct ha_capacity_table *t, const struct ha_nodes_column *all,
+                bool *is_shown)
+{
+    static const enum column optional[] = {BOTTLENECK, TYPE, REQUESTED, BY_POOL};
+    struct ha_nodes_column names = {.heading = t->heading};
+
+    for (uint32_t i = 0; i < t->n_rows; i++) {
+        names.cell[i] = t->row[i].name;
+    }
+    int width = t->row->alternative != NULL ? LONG_TEXT : width_of(&names, t->n_rows);
+
+    for (int k = 0; k < N_COLUMNS; k++) {
+        width += is_shown[k] ? width_of(&all[k], t->n_rows) : 0;
+    }
+    for (size_t i = 0; i < sizeof(optional) / sizeof(*optional) && width > MOST_WIDTH;
+         i++) {
+        const enum column k = optional[i];
+
+        if (is_shown[k] && (k != BY_POOL || t->row->period == NULL)) {
+            is_shown[k] = false;
+            width -= width_of(&all[k], t->n_rows);
+        }
+    }
+}
+
 void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
 {
     SIM_CHECK(t->n_rows > 0 && t->n_columns == 0);
-    const struct ha_standing *s = &t->row->c->today;
     struct ha_nodes_column all[N_COLUMNS] = {0};
     bool has_text[N_COLUMNS] = {false};
 
@@ -442,22 +499,24 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
     for (uint32_t i = 0; i < t->n_rows; i++) {
         const char *cell[N_COLUMNS] = {NULL};
 
-        if (t->row[i].c->today.n_spare != s->n_spare) {
-            all[NODE].heading = ha_nodes_headings[SPARES];
-        }
         if (t->row[i].alternative != NULL) {
             fill_alternative(cell, arena, &t->row[i], t->ask);
+        } else if (t->row[i].pool != NULL) {
+            fill_pool(cell, arena, &t->row[i]);
         } else {
-            (t->row[i].pool != NULL ? fill_pool : fill_load)(cell, arena, &t->row[i]);
+            fill_load(cell, arena, &t->row[i], t->has_counts);
         }
         for (int k = 0; k < N_COLUMNS; k++) {
             has_text[k] |= cell[k] != NULL;
             all[k].cell[i] = cell[k] != NULL ? cell[k] : blank_cell(k);
+            t->row[i].has_star |=
+                k > TYPE && k < BY_POOL && strchr(all[k].cell[i], '*') != NULL;
         }
     }
-    /* These columns take the width that the bottleneck would need. */
+    /* Beside these columns, the bottleneck would not say which count it belongs to. */
     has_text[BOTTLENECK] &=
         !has_text[EVICTED] && !has_text[HEADROOM] && !has_text[YEAR];
+    fit(t, all, has_text);
     for (int k = 0; k < N_COLUMNS; k++) {
         if (has_text[k]) {
             t->column[t->n_columns++] = all[k];
@@ -468,92 +527,56 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
 
 /* ---- rows ---- */
 
-static const struct ha_growth *if_monthly(const struct ha_growth *g)
-{
-    return g != NULL && g->wish.monthly_frac > 0 ? g : NULL;
-}
-
 struct ha_capacity_table ha_pool_rows(struct sim_arena *arena,
-                                      const struct ha_capacity *c,
-                                      const struct ha_growth *growth)
+                                      const struct ha_alternative *row)
 {
-    const struct ha_growth *g = if_monthly(growth);
-    const struct ha_capacity *first = g != NULL ? ha_growth_first_order(g) : c;
+    const struct ha_schedule *s = &row->schedule;
+    const struct ha_capacity *c = s->period->load;
     struct ha_capacity_table t = {ha_nodes_headings[POOL], .n_rows = c->pools->n};
 
-    c = g != NULL ? g->point : c;
     for (uint32_t i = 0; i < t.n_rows; i++) {
         t.row[i] = (struct ha_nodes_row){
-            ha_pool_name(arena, &c->pools->pool[i]), c, &c->pools->pool[i], g,
-            .is_chosen = first != NULL && ha_capacity_added(first, i) > 0};
+            ha_pool_name(arena, &c->pools->pool[i]), c, &c->pools->pool[i],
+            s->has_months ? s : NULL,
+            .is_chosen = s->next != NULL && ha_capacity_added(s->next->load, i) > 0};
     }
     return t;
 }
 
-void ha_nodes_table_add_load(struct ha_capacity_table *t, struct sim_arena *arena,
-                             const struct ha_capacity *c,
-                             const struct ha_growth *growth)
+struct ha_capacity_table ha_load_row(struct sim_arena *arena,
+                                     const struct ha_capacity *c)
 {
-    const struct ha_growth *g = if_monthly(growth);
-    const char *name = ha_load_cell(arena, c);
-
-    SIM_CHECK(t->n_rows < HA_MOST_NODES_ROWS);
-    if (g != NULL) {
-        name = c == g->point ? "now" : TEXT("%u", (uint32_t)(c - g->point));
-    }
-    t->heading = g != NULL ? ha_nodes_headings[MONTH] : load_heading(arena, &c->today);
-    if (!c->is_partial) {
-        t->row[t->n_rows++] = (struct ha_nodes_row){name, c, .months = g};
-    }
+    return (struct ha_capacity_table){load_heading(arena, &c->today), .n_rows = 1,
+                                      .row = {{ha_load_cell(arena, c), .c = c}},
+                                      .has_counts = true};
 }
 
-/* Of many rows, shows the first two, the last and some between. */
-static uint32_t thin(uint32_t k, uint32_t n)
+/* Of many periods, shows the first two, the last two and some between. So the next and
+ * the last order always have a row. */
+static uint32_t thin(uint32_t k, uint32_t n_shown, uint32_t n)
 {
-    return n <= MOST_ROWS || k < 2 ? k : 1 + (k - 1) * (n - 2) / (MOST_ROWS - 2);
+    if (k + 2 >= n_shown) {
+        return n - n_shown + k;
+    }
+    return k < 2 ? k : 1 + (k - 1) * (n - 3) / (n_shown - 3);
 }
 
-/* Lists the first point, those at which nodes must be added, and the last one. */
-static uint32_t list_rows(const struct ha_growth *g, const struct ha_capacity **row)
+struct ha_capacity_table ha_period_rows(struct sim_arena *arena,
+                                        const struct ha_schedule *s, bool has_counts)
 {
-    const struct ha_capacity *last = &g->point[g->n_points - 1];
-    const uint32_t n_points = g->has_all_steps ? 0 : g->n_points;
-    uint32_t n = 0;
+    struct ha_capacity_table t = {
+        s->has_months ? ha_nodes_headings[MONTH]
+                      : load_heading(arena, &s->period->load->today),
+        .n_rows = has_counts && !s->has_months && s->n > MOST_ROWS ? MOST_ROWS : s->n,
+        .has_counts = has_counts};
 
-    row[n++] = g->point;
-    if (g->beyond != NULL && g->beyond == ha_growth_first_order(g)) {
-        row[n++] = g->beyond;
+    for (uint32_t k = 0; k < t.n_rows; k++) {
+        const struct ha_period *p = &s->period[thin(k, t.n_rows, s->n)];
+        const char *month = p->month == 0 ? "now" : TEXT("%u", p->month);
+
+        t.row[k] = (struct ha_nodes_row){
+            s->has_months ? month : ha_load_cell(arena, p->load), p->load,
+            .months = s->has_months ? s : NULL, .period = p, .is_chosen = p == s->next};
     }
-    uint32_t n_nodes =
-        (uint32_t)fmax(last->today.n_nodes, ha_capacity_order(row[n - 1])->n);
-
-    for (uint32_t i = 0; i < g->n_steps + n_points; i++) {
-        const struct ha_capacity *c =
-            i < g->n_steps ? &g->step[i] : &g->point[i - g->n_steps];
-        const uint32_t n_needed = ha_capacity_order(c)->n;
-
-        if (n_needed > n_nodes && c->n_tenants > row[n - 1]->n_tenants) {
-            row[n++] = c;
-            n_nodes = n_needed;
-        }
-    }
-    if (row[n - 1] != last &&
-        (g->wish.monthly_frac > 0 || row[n - 1]->n_tenants < last->n_tenants)) {
-        row[n++] = last;
-    }
-    return n;
-}
-
-void ha_nodes_table_add_growth(struct ha_capacity_table *t, struct sim_arena *arena,
-                               const struct ha_growth *g)
-{
-    const struct ha_capacity *row[HA_MOST_GROWTH_STEPS + HA_MOST_GROWTH_POINTS + 3];
-    const uint32_t n = list_rows(g, row);
-
-    for (uint32_t k = 0; k < n && k < MOST_ROWS; k++) {
-        ha_nodes_table_add_load(t, arena, row[thin(k, n)], g);
-        t->row[k].is_chosen =
-            row[thin(k, n)]->n_tenants == ha_growth_deciding(g)->n_tenants &&
-            ha_growth_first_short(g) != NULL;
-    }
+    return t;
 }

@@ -10,9 +10,10 @@
 #define HA_CAPACITY_TABLE_H
 
 #include "models/capacity/pool_words.h"
+#include "models/capacity/node_schedule.h"
 
 #define HA_MOST_NODES_ROWS    31
-#define HA_MOST_NODES_COLUMNS 25
+#define HA_MOST_NODES_COLUMNS 26
 
 /* What a what-if asks. */
 enum ha_capacity_ask {
@@ -36,7 +37,8 @@ struct ha_alternative {
     struct ha_nodes_needed size;
     /* The price of its least clusters in the months 0 to 11 of a growth; or 0. */
     double usd_year;
-    bool counts_workers; /* True if its counts leave out all other nodes. */
+    struct ha_schedule schedule; /* what the user runs with this row */
+    bool counts_workers;         /* True if its counts leave out all other nodes. */
     bool is_current;
     double number; /* The rows are ordered by it first: 3 for "3 zones". */
 };
@@ -50,9 +52,11 @@ struct ha_nodes_row {
     const struct ha_capacity *c;
     /* The row's pool in c->pools, or NULL if the row is about the whole cluster. */
     const struct ha_pool *pool;
-    /* The month-by-month growth study that `c` belongs to, or NULL. */
-    const struct ha_growth *months;
+    /* The schedule of the row, if its load grows by the month; or NULL. */
+    const struct ha_schedule *months;
     const struct ha_alternative *alternative; /* or NULL */
+    const struct ha_period *period;           /* or NULL */
+    bool has_star;                            /* True if one of its counts has a "*". */
     bool is_chosen; /* True if the first line of the output is about this row. */
 };
 
@@ -71,27 +75,37 @@ struct ha_capacity_table {
     /* The heading and cells of what the alternatives achieve, beside their counts and
      * costs. The heading is NULL if they have no such column. */
     struct ha_nodes_column outcome;
+    /* The heading of ha_fullness_cell, for the largest failure that any row has. */
+    const char *fullness_heading;
+    bool has_counts; /* True if its periods show what is needed beside what runs. */
 };
 
 /* Fills the columns, once the table has its rows. The texts live in the arena. */
 void ha_nodes_table_fill(struct ha_capacity_table *table, struct sim_arena *arena);
 
-/* Returns a table with a row for each pool under the load of `capacity`. If `growth`
- * has a monthly rate, the rows instead show today's load, and when each pool runs out
- * of capacity. `growth` may be NULL. */
+/* Returns a table with a row for each pool of an alternative. If its load grows by the
+ * month, the rows show today's load, and when each pool runs out of capacity. */
 struct ha_capacity_table ha_pool_rows(struct sim_arena *arena,
-                                      const struct ha_capacity *capacity,
-                                      const struct ha_growth *growth);
+                                      const struct ha_alternative *row);
 
-/* Adds a row for one load. `growth` is the study that the load belongs to, or NULL. */
-void ha_nodes_table_add_load(struct ha_capacity_table *table, struct sim_arena *arena,
-                             const struct ha_capacity *capacity,
-                             const struct ha_growth *growth);
+/* Returns a table with one row, for this load. */
+struct ha_capacity_table ha_load_row(struct sim_arena *arena,
+                                     const struct ha_capacity *capacity);
 
-/* Adds the rows of a growth that fit on a screen: its first and last load, and those at
- * which nodes must be added. */
-void ha_nodes_table_add_growth(struct ha_capacity_table *table, struct sim_arena *arena,
-                               const struct ha_growth *growth);
+/* Returns a table with a row for each period of a schedule. With `has_counts`, it is
+ * for the first screen, and shows only some periods of a long range of tenants. */
+struct ha_capacity_table ha_period_rows(struct sim_arena *arena,
+                                        const struct ha_schedule *schedule,
+                                        bool has_counts);
+
+/* Returns the part of a heading that a terminal puts on its last line. */
+const char *ha_heading_end(const char *heading);
+
+/* Returns "apps 9, search 9"; or NULL if that would only repeat the total. Of many
+ * pools, it names the first ones and, with `names_changes`, all that differ from
+ * today. */
+const char *ha_by_pool_cell(struct sim_arena *arena, const struct ha_pools *all,
+                            const struct ha_nodes_needed *size, bool names_changes);
 
 /* Formats a load for a cell: "30" for 30 tenants, or "130%" for a share of today's
  * load. */
@@ -104,18 +118,12 @@ const char *ha_fullness_cell(struct sim_arena *arena,
                              const struct ha_capacity *capacity,
                              const struct ha_nodes_needed *size, uint64_t pools);
 
-/* Returns the heading of those cells, such as "requested after a zone outage". */
-const char *ha_fullness_heading(const struct ha_capacity *capacity);
-
 /* Returns a bit for each pool that a row counts, and one more for the nodes in no
  * pool. */
 uint64_t ha_counted_pools(const struct ha_alternative *row);
 
 /* Returns the cell for a size without a count: "never", or "over 5,000". */
 const char *ha_no_count_cell(const struct ha_nodes_needed *size);
-
-/* Does any count of the capacity have a "*"? */
-bool ha_has_star(const struct ha_capacity *capacity);
 
 /* Every heading that a table of nodes can have, except the plural of a tenant's noun
  * and N+2 or higher. The list ends with NULL. */

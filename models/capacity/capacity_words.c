@@ -77,6 +77,11 @@ const char *ha_reserve_name(struct sim_arena *arena, const struct ha_standing *s
     return reserve == HA_RESERVE_NODE ? TEXT("N+%u", s->n_spare) : "zone-tolerant";
 }
 
+const char *ha_size_name(struct sim_arena *arena, int64_t mcpu, int64_t bytes)
+{
+    return TEXT("%s CPU, %s", ha_cpu(mcpu).s, ha_bytes(bytes).s);
+}
+
 const char *ha_price_words(struct sim_arena *arena, double usd, bool is_estimate)
 {
     return TEXT("%s%s", is_estimate ? "est. " : "", ha_money(usd).s);
@@ -354,13 +359,6 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
         if (setting > s->lacking) {
             words.lead = TEXT("%s to cover %s", words.lead,
                               ha_limit_failure(arena, c, setting, 0));
-        }
-        if (setting > s->lacking && s->lack == HA_LACKS_ROOM &&
-            s->lacking == HA_RESERVE_NODE && s->n_nodes > s->n_spare &&
-            s->large_pod == NULL) {
-            words.reason =
-                TEXT("%s %u nodes run out of %s even in %s.", s->whose, s->n_nodes,
-                     ha_shortage_words(s->short_of), lacking_words(arena, s));
         }
     } else if (s->lack == HA_LACKS_ROOM && c->large_node != NULL) {
         words.lead = "You need more large nodes";

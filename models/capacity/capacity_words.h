@@ -67,6 +67,9 @@ const char *ha_limit_failure(struct sim_arena *arena,
 const char *ha_reserve_name(struct sim_arena *arena, const struct ha_standing *standing,
                             enum ha_reserve reserve);
 
+/* Names a plain size of a node: "8 CPU, 32Gi". */
+const char *ha_size_name(struct sim_arena *arena, int64_t mcpu, int64_t bytes);
+
 /* Formats a price, and marks an estimate: "$631", or "est. $631". */
 const char *ha_price_words(struct sim_arena *arena, double usd, bool is_estimate);
 

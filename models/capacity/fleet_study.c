@@ -252,7 +252,8 @@ static void try_other_seeds(struct ha_fleet_case *c,
     for (uint32_t k = 0; k < c->n_parts; k++) {
         has_mistake = has_mistake || ha_capacity_mistake(c->part[k].target) != NULL;
     }
-    if (!has_mistake || !ha_reserves_hold(&c->reserves, HA_RESERVE_ZONE)) {
+    if (!has_mistake || request->survive == HA_RESERVE_NODE ||
+        !ha_reserves_hold(&c->reserves, HA_RESERVE_ZONE)) {
         return;
     }
     while (c->n_other_seeds * c->n_wanted < LUCK_TENANTS &&

@@ -317,6 +317,8 @@ static struct ha_pool_amounts add_up(const struct ha_host *host,
 /* Some nodes, with what they have and what is requested of them. */
 struct portion {
     double all, used;
+    double
+        waiting; /* the part of `used` that pods request which wait for these nodes */
 };
 
 /* Notes the failure that takes `lost` out of `whole`, if it is the worst so far. */
@@ -324,11 +326,14 @@ static void note_failure(struct ha_remainder *worst, enum ha_sched_resource r,
                          struct portion whole, struct portion lost)
 {
     const double left = whole.all - lost.all;
+    const double frac = left > 0 ? (whole.used - lost.used) / left : 0;
 
-    if (left > 0 &&
-        (whole.used - lost.used) / left >
-            worst->requested_frac * (r == worst->resource ? 1 : HA_FULLER)) {
-        worst->requested_frac = (whole.used - lost.used) / left;
+    if (frac > worst->frac_of[r]) {
+        worst->frac_of[r] = frac;
+        worst->waiting[r] = lost.waiting;
+    }
+    if (frac > worst->requested_frac * (r == worst->resource ? 1 : HA_FULLER)) {
+        worst->requested_frac = frac;
         worst->resource = r;
     }
     if (r <= HA_SCHED_OF_MEMORY && whole.all > 0) {
@@ -351,13 +356,14 @@ static void find_remainders(struct ha_pool_use *use, const struct ha_fleet *f,
             whole.used += node[n].overhead + node[n].requested;
             zone[node[n].zone].all += node[n].usable;
             zone[node[n].zone].used += node[n].overhead + (double)f->staying[n][1][r];
+            zone[node[n].zone].waiting += (double)f->staying[n][1][r];
         }
     }
     note_failure(&use->after[HA_RESERVE_FIT], r, whole, (struct portion){0});
     for (uint32_t n = 0; n < f->n_nodes; n++) {
-        const struct portion own = {n_out * node[n].usable,
-                                    n_out * node[n].overhead +
-                                        (double)f->staying[n][0][r]};
+        const struct portion own = {
+            n_out * node[n].usable,
+            n_out * node[n].overhead + (double)f->staying[n][0][r], 0};
 
         if ((use->span & HA_BIT_OF(node[n].leader)) != 0) {
             note_failure(&use->after[HA_RESERVE_NODE], r, whole, own);
@@ -398,7 +404,9 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
             use[i].n_in_zone[host->node[n].zone]++;
             use[i].usd_month += host->node[n].price_usd_month;
             use[i].guessed_usd_month +=
-                host->node[n].is_price_estimate ? host->node[n].price_usd_month : 0;
+                host->node[n].is_price_estimate || host->node[n].has_guessed_discount
+                    ? host->node[n].price_usd_month
+                    : 0;
         }
         use[i].is_retyped = has_type && host->node[n].is_worker;
         use[i].is_stranded |= f->has_stranded[n];

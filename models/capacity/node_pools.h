@@ -130,6 +130,9 @@ struct ha_pool_use {
         double requested_frac;
         enum ha_sched_resource resource;
         double lost_frac; /* The share of the CPU or memory that the failure takes. */
+        /* For each resource: its own worst share, and what the waiting pods then
+         * request. */
+        double frac_of[HA_SCHED_N_RESOURCES], waiting[HA_SCHED_N_RESOURCES];
     } after[HA_N_RESERVES];
 };
 

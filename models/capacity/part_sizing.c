@@ -326,7 +326,7 @@ struct ha_part_sizes ha_size_part(struct ha_size_search *s, uint64_t pools,
     struct ha_size_trial *t = NULL;
     struct ha_part_sizes p = {0};
 
-    for (int r = (int)top; r >= (int)least_shown(s); r--) {
+    for (int r = (int)ha_capacity_widest(s->out); r >= (int)least_shown(s); r--) {
         if (s->out->needed[r].short_of != NULL) {
             continue; /* An earlier search has found no size with this reserve. */
         }

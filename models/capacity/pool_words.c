@@ -356,7 +356,8 @@ const char *ha_stranded_words(struct sim_arena *arena, const struct ha_capacity 
     const struct ha_nodes_needed *size = &c->needed[HA_RESERVE_ZONE];
     const char *list = NULL;
 
-    for (uint32_t i = 0; i < c->pools->n && size->n > 0; i++) {
+    for (uint32_t i = 0;
+         i < c->pools->n && size->n > 0 && c->today.aim == HA_RESERVE_ZONE; i++) {
         if (size->pool[i].is_stranded) {
             append(arena, &list, " and ", NAME(c, i));
         }

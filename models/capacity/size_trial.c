@@ -56,7 +56,6 @@ void ha_trial_note(struct ha_size_trial *t, struct ha_fleet *f,
         t->load_frac =
             fmax(t->load_frac, (double)f->pending_usage.amount[k] / fmax(all, 1));
     }
-    t->nodes.waiting = name_of(s, f, &r->refused);
     t->nodes.usd_month = ha_nodes_usd_month(host);
     t->nodes.guessed_usd_month =
         ha_node_set_of(s->scale.pools, t->nodes.pool, HA_ALL_POOLS).guessed_usd_month;

@@ -7,6 +7,7 @@
  * lines (capacity_lines.c).
  */
 #include <ctype.h>
+#include <math.h>
 #include <string.h>
 
 #include "models/capacity/capacity_decision.h"
@@ -130,26 +131,53 @@ static bool tolerates(const struct ha_alternative *row)
 
 /* ---- the headline ---- */
 
+static const char *year_words(struct sim_arena *arena, const struct ha_alternative *row)
+{
+    return ha_price_words(arena, row->schedule.usd_year, row->size.is_price_estimate);
+}
+
+/* Does the row's schedule cost other than the least clusters by which it is
+ * compared? */
+static bool keeps_own_nodes(const struct ha_alternative *row)
+{
+    return row->usd_year > 0 && fabs(row->schedule.usd_year - row->usd_year) > 0.005;
+}
+
 /* Says what the chosen row needs or, if the cost of twelve months chooses, costs. */
 static const char *chosen_words(struct sim_arena *arena,
                                 const struct ha_capacity_decision *d)
 {
     const struct ha_alternative *row = d->chosen;
+    const struct ha_nodes_needed own =
+        ha_counted_part(row, &row->schedule.period->size);
 
     if (row->usd_year > 0) {
-        return TEXT("over 12 months, you pay %s",
-                    ha_price_words(arena, row->usd_year, row->size.is_price_estimate));
+        return TEXT("over 12 months, you pay %s", year_words(arena, row));
+    }
+    if (row->schedule.n_orders == 0 && own.n < ha_counted_part(row, &row->size).n) {
+        return TEXT("%s %s are enough", row->c->today.whose,
+                    ha_nodes_words(arena, &own));
     }
     return TEXT("%s %s", need_words(arena, d), nodes_words(arena, row));
 }
 
-/* Gives the same figure for another row. */
+/* Gives the figure by which another row is compared. Today's nodes may cost more. */
 static const char *rival_words(struct sim_arena *arena,
+                               const struct ha_capacity_decision *d,
                                const struct ha_alternative *row)
 {
+    const struct ha_nodes_needed part = ha_counted_part(row, &row->size);
+
     if (row->usd_year > 0) {
-        return TEXT("%s with %s",
+        return TEXT("%s%s with %s",
+                    row->schedule.usd_year > row->usd_year + 1 ? "at least " : "",
                     ha_price_words(arena, row->usd_year, row->size.is_price_estimate),
+                    ha_short(row->name, 48).s);
+    }
+    if (part.n == ha_counted_part(d->chosen, &d->chosen->size).n &&
+        ha_alternative_cents(row) != ha_alternative_cents(d->chosen)) {
+        return TEXT("%s/mo with %s",
+                    ha_price_words(arena, part.usd_month, part.is_price_estimate),
                     ha_short(row->name, 48).s);
     }
     return row_words(arena, row);
@@ -162,7 +190,7 @@ static struct ha_capacity_words new_words(struct sim_arena *arena,
     const struct ha_alternative *row = d->focus;
     const char *purpose = purpose_words(arena, d, row->c, tolerates(row));
 
-    if (d->n_due == 0 || row->size.n == 0) {
+    if (d->order == NULL || row->size.n == 0) {
         return (struct ha_capacity_words){
             false, "No cluster holds this load",
             TEXT("%s %s.", nodes_words(arena, row), purpose)};
@@ -170,8 +198,8 @@ static struct ha_capacity_words new_words(struct sim_arena *arena,
     return (struct ha_capacity_words){
         d->passes,
         TEXT("You need %s%s", ha_nodes_words(arena, d->order),
-             d->n_due > 1
-                 ? TEXT(" now, and %u %s", row->size.n,
+             row->schedule.n_orders > 1
+                 ? TEXT(" now, and %u %s", row->schedule.last->size.n,
                         d->growth->wish.monthly_frac > 0 ? "in a year" : "in the end")
                  : ""),
         TEXT("it takes that many %s.", purpose)};
@@ -190,12 +218,16 @@ static struct ha_capacity_words cheapest_words(struct sim_arena *arena,
         TEXT("%s %s%s", stays ? "Keep" : verb, row->name, subject_words(arena, d));
     const char *need = TEXT("%s %s", chosen_words(arena, d),
                             purpose_words(arena, d, row->c, tolerates(row)));
-    const char *other = rival_words(arena, rival);
+    const char *other = rival_words(arena, d, rival);
 
     if (stays && d->order != NULL &&
         (d->subject == NULL ||
          ha_counted_part(row, d->order).n > d->figures->set->n_nodes)) {
         lead = TEXT("%s, and add nodes now", lead);
+    }
+    if (keeps_own_nodes(row)) {
+        need = TEXT("%s. With just the needed nodes, it would be %s", need,
+                    ha_price_words(arena, row->usd_year, row->size.is_price_estimate));
     }
     if (rival->size.n == 0) {
         other = TEXT("; %s", other);
@@ -204,7 +236,7 @@ static struct ha_capacity_words cheapest_words(struct sim_arena *arena,
         other = TEXT("; %s %s", other,
                      objection != NULL ? objection : "would save too little");
     } else {
-        other = TEXT(", %s %s", stays ? "and" : "instead of", other);
+        other = TEXT(", %s %s", stays || d->is_new ? "against" : "instead of", other);
     }
     return (struct ha_capacity_words){d->focus->lacking == NULL, lead,
                                       TEXT("%s%s.", need, other)};
@@ -329,7 +361,7 @@ static void set_title(struct ha_capacity_decision *d, struct sim_arena *arena)
         d->subtitle = sentence;
     } else if (is_cheaper_move(d)) {
         d->title = TEXT("%s: %s, instead of %s", words->lead, chosen_words(arena, d),
-                        rival_words(arena, d->focus));
+                        rival_words(arena, d, d->focus));
         d->subtitle = purpose;
     } else if (d->n > 1 && d->chosen == NULL && d->told == NULL) {
         d->title = words->lead;
@@ -341,11 +373,23 @@ static void set_title(struct ha_capacity_decision *d, struct sim_arena *arena)
     }
 }
 
+/* Does --survive ask for more than any row's zones allow? */
+static bool lacks_second_zone(const struct ha_capacity_decision *d)
+{
+    return d->focus->variant->request.survive > ha_capacity_top(d->focus->c) &&
+           extreme_of(d, true, NULL)->size.n == 0;
+}
+
 void ha_capacity_word(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     if (d->unread != NULL) {
         d->headline =
             (struct ha_capacity_words){false, "Undecided", TEXT("%s.", d->unread)};
+    } else if (lacks_second_zone(d)) {
+        d->headline = (struct ha_capacity_words){
+            false, "Not zone-tolerant",
+            "all nodes are in one zone, so the counts cover only node failures."};
+        d->told = d->focus;
     } else if (d->is_undecided) {
         d->headline = (struct ha_capacity_words){
             false, "Undecided", "the input does not say how full the nodes are."};

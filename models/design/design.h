@@ -79,7 +79,8 @@ struct ha_host_node {
     bool is_usable;         /* a pod of the design may run on it */
     bool is_worker;         /* a what-if changes it: see host_workers.c */
     bool is_price_estimate; /* neither the user nor its instance type gives the price */
-    bool is_size_estimate;  /* Only the letters of its type suggest its memory. */
+    bool has_guessed_discount; /* The price rests on the usual discount for spot. */
+    bool is_size_estimate;     /* Only the letters of its type suggest its memory. */
     /* The fraction of a millicore, a byte and a pod that its status lacks of its even
      * share of a load. A fleet counts it, so that no load is lost. */
     float rounded_off[3];

@@ -37,7 +37,7 @@ static const struct ha_provider providers[] = {
 #define HA_PROVIDER(name, key, controller, repair, in_place, limit, forced, surges,    \
                     pods, class, driver, node, control_plane, label, value, scheme)    \
     {key,   controller, repair, in_place,      limit, forced, surges, pods,            \
-     class, driver,     node,   control_plane, label, value,  scheme},
+     class, driver,     node,   control_plane, label, value,  scheme, 0},
 #include "models/design/providers.def"
 #undef HA_PROVIDER
 };
@@ -486,7 +486,13 @@ int ha_host_read(struct sim_arena *arena, const struct ha_yaml *tree,
         ordered.nodes = ha_objects_by_name(arena, objects->nodes);
         ordered.pods = ha_objects_by_name(arena, objects->pods);
     }
-    r.provider = provider_of(tree, catalog_name);
+    struct ha_provider provider = *provider_of(tree, catalog_name);
+
+    if (objects->is_cloudless) {
+        provider.most_reserving_pods = provider.pods_per_node;
+        provider.pods_per_node = ha_provider_find("on-prem")->pods_per_node;
+    }
+    r.provider = &provider;
     code = read_version(&r);
     if (code != 0) {
         return code;

@@ -21,7 +21,8 @@ struct ha_cluster_objects {
     const struct ha_host *equal; /* a host with equal nodes, read before; or NULL */
     const struct ha_yaml *all;   /* list: every object of the input; or NULL */
     bool has_manifests;          /* `specs` has all workloads of the input */
-    bool is_by_name; /* Nodes and Pods are read in the order of their names. */
+    bool is_by_name;   /* Nodes and Pods are read in the order of their names. */
+    bool is_cloudless; /* See ha_host_is_cloudless. */
 };
 
 struct ha_provider {
@@ -34,6 +35,7 @@ struct ha_provider {
     const char *node_price, *control_plane_price;
     const char *spot_label, *spot_value; /* "" where there are no spot machines */
     const char *id_scheme;               /* "gce": spec.providerID is gce://... */
+    int most_reserving_pods; /* No memory is reserved for more pods; 0 if it is. */
 };
 
 /* The defaults of a provider, by its key; NULL if it is unknown. */

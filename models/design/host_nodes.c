@@ -165,7 +165,7 @@ static void make_status(struct ha_host_reader *r, struct ha_yaml *object,
         (void)(strcmp(resource, "cpu") == 0 ? ha_units_read_cpu(text, &amount)
                                             : ha_units_read_bytes(text, &amount));
         set_amount(arena, usable, resource,
-                   ha_allocatable(r->provider->key, resource, amount, pods));
+                   ha_provider_allocatable(r->provider, resource, amount, pods));
     }
     ha_tree_add_all(arena, usable, given);
     ready = ha_tree_add_map(arena, ha_tree_set_list(arena, status, "conditions"));
@@ -268,8 +268,8 @@ static void finish_node(struct ha_host_reader *r, const struct ha_yaml *item,
             ? ha_guess_price(r->provider, size.amount[0],
                              node->is_size_estimate ? type.bytes : size.amount[1])
             : type.usd_month;
-    node->price_usd_month *=
-        says_spot || ha_kube_is_spot(node->object) ? HA_SPOT_PRICE : 1;
+    node->has_guessed_discount = says_spot || ha_kube_is_spot(node->object);
+    node->price_usd_month *= node->has_guessed_discount ? HA_SPOT_PRICE : 1;
 }
 
 static int add_node(struct ha_host_reader *r, const struct ha_host_node *node,

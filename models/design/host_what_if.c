@@ -419,6 +419,7 @@ static void flip(struct ha_shaper *s, struct ha_node_row *row)
     struct ha_row_group *from = &s->group[row->node.group];
 
     row->is_spot = !row->is_spot;
+    row->node.has_guessed_discount = !row->node.has_guessed_discount;
     row->node.price_usd_month *= row->is_spot ? HA_SPOT_PRICE : 1 / HA_SPOT_PRICE;
     ha_node_set_spot(s->arena, &row->node, s->r->provider, row->is_spot);
     s->is_changed = true;

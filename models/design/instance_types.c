@@ -35,7 +35,17 @@
 #define AZURE_PREFIX "Standard_"
 
 /* In the order of the file. The reservations come first, as every node needs them. */
-enum table { RESERVED, RESERVED_BY_PODS, ARM, GPUS, PODS, TYPES, FAMILIES, GUESSES };
+enum table {
+    RESERVED,
+    RESERVED_BY_PODS,
+    BURSTS,
+    ARM,
+    GPUS,
+    PODS,
+    TYPES,
+    FAMILIES,
+    GUESSES
+};
 
 /* All tables of instance_families.def in one array. The macros below show what the
  * numbers mean in each. */
@@ -49,6 +59,7 @@ static const struct row {
     {TYPES, provider, name, vcpus, mib, usd},
 #define HA_FAMILY(provider, family, mib, usd) {FAMILIES, provider, family, 0, mib, usd},
 #define HA_GUESS(provider, family, mib)       {GUESSES, provider, family, 0, mib, 0},
+#define HA_BURSTS(provider, name)             {BURSTS, provider, name, 0, 0, 0},
 #define HA_ARM(provider, family)              {ARM, provider, family, 0, 0, 0},
 #define HA_GPUS(provider, name, gpus)         {GPUS, provider, name, gpus, 0, 0},
 #define HA_PODS(provider, name, vcpus, pods)  {PODS, provider, name, vcpus, pods, 0},
@@ -155,6 +166,7 @@ static bool look_up(const char *name, struct ha_instance_type *out)
         .pods = pods != NULL ? (int)pods->amount : 0,
         .gpus = gpus != NULL ? (int)gpus->count : 0,
         .is_arm = next_row(NULL, ARM, parts.provider, parts.family) != NULL,
+        .is_burstable = next_row(NULL, BURSTS, parts.provider, name) != NULL,
         .is_size_guessed = known == NULL,
         .usd_month =
             row->rate > 0 ? (double)times * row->rate * HA_HOURS_PER_MONTH : -1};
@@ -185,6 +197,11 @@ bool ha_instance_type_find(const char *name, struct ha_instance_type *out)
     return true;
 }
 
+bool ha_is_loose_gib(const char *unit)
+{
+    return ha_is_among(unit, "GB|Gb|gb|g|gi|GI|GiB|gib|GIB");
+}
+
 /* Reads a size such as 8x32Gi. It overwrites the "x" in the text. Machines are sold by
  * the GiB, also where a price list writes GB or no unit at all. */
 static bool read_size(char *text, struct ha_instance_type *out)
@@ -194,8 +211,7 @@ static bool read_size(char *text, struct ha_instance_type *out)
     char gib[16];
 
     if (n_digits > 0 && n_digits < 6 &&
-        (text[n_digits] == '\0' ||
-         ha_is_among(text + n_digits, "GB|Gb|gb|g|gi|GI|GiB|gib|GIB"))) {
+        (text[n_digits] == '\0' || ha_is_loose_gib(text + n_digits))) {
         snprintf(gib, sizeof(gib), "%.*sGi", n_digits, text);
         text = gib;
     }

@@ -18,6 +18,7 @@ struct ha_instance_type {
     int pods; /* 0: as on any node of the provider */
     int gpus; /* 0: none, or unknown */
     bool is_arm;
+    bool is_burstable;    /* It sustains only a share of its vCPUs. */
     bool is_size_guessed; /* Only the letters of its name suggest its memory. */
     bool has_own_price;   /* the text gave it */
     double usd_month;     /* on demand; negative if unknown */
@@ -30,6 +31,9 @@ bool ha_instance_type_find(const char *name, struct ha_instance_type *out);
 /* Reads such a name or a size such as 8x32Gi, 8x32GB or 8x32, which are all the same.
  * Either may end with a price: =0.77/h. */
 bool ha_instance_type_read(const char *text, struct ha_instance_type *out);
+
+/* Is this unit GB, GiB or another spelling of Gi that Kubernetes refuses? */
+bool ha_is_loose_gib(const char *unit);
 
 /* Writes an amount of memory without rounding it: "32Gi", "7680Mi", or in bytes. */
 const char *ha_exact_bytes(struct sim_arena *arena, int64_t bytes);

@@ -154,6 +154,15 @@ int ha_usual_pods(const struct ha_provider *provider, const struct ha_yaml *obje
                : provider->pods_per_node;
 }
 
+int64_t ha_provider_allocatable(const struct ha_provider *provider,
+                                const char *resource, int64_t amount, int64_t pods)
+{
+    const int64_t most = provider->most_reserving_pods;
+
+    return ha_allocatable(provider->key, resource, amount,
+                          most > 0 && most < pods ? most : pods);
+}
+
 int ha_host_read_type(const struct ha_provider *provider, const char *text,
                       struct ha_instance_type *out, struct sim_err *err)
 {
@@ -414,10 +423,10 @@ static void set_capacity(struct sim_arena *arena, struct ha_host_node *node,
 
     for (int k = 0; k < 2; k++) {
         const char *resource = ha_host_resources[k];
-        const int64_t before =
-            ha_allocatable(provider->key, resource, old.amount[k], old_room.amount[2]);
+        const int64_t before = ha_provider_allocatable(
+            provider, resource, old.amount[k], old_room.amount[2]);
         const int64_t after =
-            ha_allocatable(provider->key, resource, size.amount[k], size.amount[2]);
+            ha_provider_allocatable(provider, resource, size.amount[k], size.amount[2]);
         const double ratio =
             before > 0 ? (double)old_room.amount[k] / (double)before : 1;
 
@@ -562,6 +571,7 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
         const bool is_discounted =
             !type->has_own_price && ha_kube_is_spot(node->object);
 
+        node->has_guessed_discount = is_discounted;
         node->is_price_estimate = type->usd_month < 0;
         node->price_usd_month = node->is_price_estimate
                                     ? ha_guess_price(provider, type->mcpu, type->bytes)

@@ -126,4 +126,9 @@ bool ha_node_is_dedicated(const struct ha_host_node *node);
 /* The pod limit that a v1 Node has by its labels, unless one is configured. */
 int ha_usual_pods(const struct ha_provider *provider, const struct ha_yaml *object);
 
+/* Returns what a provider leaves to pods of one resource, on a node with this pod
+ * limit. */
+int64_t ha_provider_allocatable(const struct ha_provider *provider,
+                                const char *resource, int64_t amount, int64_t pods);
+
 #endif

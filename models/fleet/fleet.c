@@ -388,6 +388,7 @@ static int place_once(struct ha_fleet *f, struct ha_fleet_order o, uint32_t atte
     f->load_frac = o.load_frac;
     f->is_coarse = o.shows_no_pods;
     f->is_ignored = o.is_ignored;
+    f->survive = o.survive;
     for (uint32_t i = 0; i < f->n_nodes + design[0]->host.n_spares && !o.may_spill;
          i++) {
         f->has_fences |= design[0]->host.has_usage &&

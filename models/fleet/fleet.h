@@ -74,6 +74,8 @@ struct ha_fleet_order {
     /* The failure in which fresh placements are compared. Without one, the first is
      * taken. */
     enum ha_reserve reserve;
+    /* The failure that the verdict is about. HA_RESERVE_FIT leaves it to the zones. */
+    enum ha_reserve survive;
 };
 
 /* It must not be moved. */
@@ -113,7 +115,8 @@ struct ha_fleet {
     /* By node: what its pods request that take no other node after it has failed, alone
      * (0) or with its zone (1). It is known once that loss has been played. */
     int64_t (*staying)[2][HA_SCHED_N_RESOURCES];
-    bool is_plain;   /* The host has no virtual clusters. */
+    enum ha_reserve survive; /* as in the order */
+    bool is_plain;           /* The host has no virtual clusters. */
     bool has_fences; /* A stated load is kept from nodes that its taints allow. */
     bool is_coarse;  /* The usage of each node is one piece (fleet_usage.c). */
     bool needs_luck; /* Large Pods were placed afresh, so their order may decide. */

@@ -281,15 +281,6 @@ static bool is_resource(const char *short_of)
                        "cpu|memory|pods per node|volumes per node|ephemeral storage");
 }
 
-/* The pods that could not move on any host are named as `stuck` instead. */
-static void note_refused(struct loss *l, const struct ha_fleet_pod *pod)
-{
-    if (!ha_fleet_needs_control_plane(l->replay.fleet, pod) &&
-        (pod->source == NULL || pod->source->tie != HA_TIED_TO_NODE)) {
-        l->out.refused = *pod;
-    }
-}
-
 /* Counts a pod without a node, and adds to `asked` what it would take. */
 static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
 {
@@ -300,7 +291,6 @@ static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
 
     if (!ha_replay_lacks_room(&l->replay, i, is_explained ? NULL : &why)) {
         l->out.n_refused++;
-        note_refused(l, pod);
         add_staying(l, pod);
         return;
     }
@@ -374,9 +364,7 @@ static void try_drain(struct loss *l)
             l->out.n_drain_moved += i < end;
             continue;
         }
-        if (!ha_replay_lacks_room(r, i, NULL)) {
-            note_refused(l, &r->queue[i].pod);
-        } else {
+        if (ha_replay_lacks_room(r, i, NULL)) {
             l->out.n_waiting -= i < end;
             l->out.n_drain_no_room++;
             count_pending(l, i, asked);

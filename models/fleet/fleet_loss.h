@@ -40,8 +40,6 @@ struct ha_fleet_loss {
     const char *short_of, *message;
     bool finds_no_gap;         /* see ha_fleet_finds_no_gap */
     struct ha_fleet_pod stuck; /* the first of n_others_stay */
-    /* A pod whose volume or rules allow no other node; else its load is NULL. */
-    struct ha_fleet_pod refused;
     /* What the remaining nodes would have to hold, as a share of what they have. */
     double needed_frac[HA_SCHED_N_RESOURCES];
     struct ha_node_usage staying; /* requests of the pods that wait or are refused */
@@ -77,7 +75,7 @@ enum ha_lack {
  * fleet. */
 struct ha_standing {
     /* What is asked of the host: the loss of a zone; that of a node, if it has one zone
-     * and no what-if made it so. */
+     * and no what-if made it so. --survive overrides that. */
     enum ha_reserve aim;
     enum ha_lack lack;
     enum ha_reserve lacking; /* the first reserve with that lack */
@@ -107,7 +105,6 @@ struct ha_standing {
 struct ha_reserves {
     struct ha_standing standing;
     struct ha_fleet_loss node;           /* the worst one */
-    struct ha_fleet_pod refused;         /* as in a loss, of any node */
     struct ha_fleet_loss spot;           /* of all spot nodes; no part of the verdict */
     struct ha_fleet_loss *zone;          /* of each zone of the host */
     const struct ha_fleet_loss *worst;   /* of these; NULL if only one zone has nodes */

@@ -157,7 +157,6 @@ static void lose_nodes(struct ha_fleet *f, struct ha_reserves *r, bool is_thorou
         const struct ha_fleet_loss loss = ha_fleet_lose_in_drain(f, is_lost, node);
 
         judge(r, HA_RESERVE_NODE, &loss);
-        r->refused = r->refused.load != NULL ? r->refused : loss.refused;
         if (i == 0 || is_worse(&loss, &r->node)) {
             r->node = loss;
         }
@@ -259,6 +258,7 @@ static struct ha_standing describe(const struct ha_fleet *f)
                     !ha_yaml_is_null(ha_yaml_at(design->host_values, "whatIf.zones"))
                 ? HA_RESERVE_ZONE
                 : HA_RESERVE_NODE;
+    s.aim = f->survive != HA_RESERVE_FIT ? f->survive : s.aim;
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         s.n_nodes += !ha_node_is_dedicated(&design->host.node[n]);
     }
@@ -276,7 +276,8 @@ static void conclude(struct ha_reserves *r)
 
     s->has_stops = (is_plain ? r->node.n_others_stay : r->node.n_stopped) > 0;
     s->has_stops |= is_plain && s->control_loss != HA_RESERVE_FIT;
-    for (uint32_t z = 0; z < r->n_zones && s->n_zones > 1; z++) {
+    for (uint32_t z = 0; z < r->n_zones && s->n_zones > 1 && s->aim == HA_RESERVE_ZONE;
+         z++) {
         s->has_stops |=
             (is_plain ? r->zone[z].n_others_stay : r->zone[z].n_stopped) > 0;
     }

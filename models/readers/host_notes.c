@@ -60,6 +60,22 @@ const struct ha_yaml *ha_host_pod_specs(const struct ha_layers *l,
     return list;
 }
 
+bool ha_host_is_cloudless(const struct ha_layers *l, const char *catalog)
+{
+    const struct ha_yaml *pools = ha_yaml_get(l->host, "nodePools");
+    const struct ha_yaml *all = pools != NULL ? pools : ha_yaml_get(l->host, "nodes");
+
+    for (uint32_t i = 0; i < ha_yaml_count(all); i++) {
+        if (ha_yaml_get(ha_yaml_get(all->item[i], "labels"), HA_TYPE_LABEL) != NULL ||
+            ha_yaml_at(all->item[i], "capacity.pods") != NULL) {
+            return false;
+        }
+    }
+    return all != NULL && l->nodes->n == 0 && catalog == NULL &&
+           l->catalog_base == NULL && ha_yaml_get(l->host, "catalog") == NULL &&
+           ha_yaml_get(l->host, "provider") == NULL;
+}
+
 /* ---- notes ---- */
 
 static bool is_fargate(const struct ha_host_node *node)

@@ -27,4 +27,9 @@ struct ha_note ha_price_note(struct sim_arena *arena, const char *name);
 /* Returns true for a kind: ControlPlane that leaves its size open: `nodes: null`. */
 bool ha_host_lacks_size(const struct ha_design *design);
 
+/* Does the input describe its own machines, without naming a cloud, an instance type or
+ * a pod limit? They borrow the defaults of AWS then, but keep the kubelet's pod limit.
+ * `catalog` is that of --catalog, or NULL. */
+bool ha_host_is_cloudless(const struct ha_layers *layers, const char *catalog);
+
 #endif

@@ -16,10 +16,8 @@
 #define GIVE_KCP                                                                       \
     "add its KubeadmControlPlane (kubectl get kubeadmcontrolplane -o yaml), "          \
     "or " HA_GIVE_CONTROL_PLANE("kubeadm")
-#define GIVE_EITHER                                                                    \
-    "as a host: kubectl get nodes -o yaml | nines import > host.yaml. "                \
-    "Or " HA_GIVE_CONTROL_PLANE("kubeadm")
-#define GIVE_BUILD "build it: kubectl kustomize --enable-helm FOLDER | nines run -f -"
+#define GIVE_EITHER HA_GIVE_NODES ". Or " HA_GIVE_CONTROL_PLANE("kubeadm")
+#define GIVE_BUILD  "build it: kubectl kustomize --enable-helm FOLDER | nines run -f -"
 #define GIVE_VALUES                                                                    \
     "give its values.yaml, or render it: helm template NAME FOLDER | nines run -f -"
 

@@ -8,10 +8,10 @@
 /* Advice for a file that describes the nodes of a cluster. It has a per cent sign, so
  * it is no format for printf. */
 #define HA_CLUSTER_FLAGS "--nodes 12 --node-type m6i.2xlarge --zones 3 --usage 55%"
-#define HA_GIVE_FLAGS    "in place of the file, write " HA_CLUSTER_FLAGS
 #define HA_GIVE_NODES                                                                  \
-    HA_GIVE_FLAGS "; or, for a running cluster: kubectl get nodes -o yaml | nines "    \
-                  "import > host.yaml"
+    "in place of the file, write " HA_CLUSTER_FLAGS                                    \
+    "; or, for a running cluster, give the output of kubectl get nodes,pods -A -o "    \
+    "json"
 
 /* Advice for a file that describes a control plane on its own machines. */
 #define HA_GIVE_CONTROL_PLANE(distribution)                                            \

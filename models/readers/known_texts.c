@@ -14,7 +14,7 @@
 #include "models/text/text_encoding.h"
 #include "models/text/yaml_file.h"
 
-#define GIVE_YAML HA_GIVE_FLAGS "; or add -o yaml: kubectl get nodes -o yaml"
+#define GIVE_YAML "add -o yaml to kubectl get. To count nodes: " HA_GIVE_NODES
 #define GIVE_TERRAFORM                                                                 \
     HA_GIVE_NODES ". For a helm_release, give the file with its values"
 #define GIVE_RENDERED "render it first: helm template NAME FOLDER | nines run -f -"
@@ -25,11 +25,11 @@ static const struct {
 } texts[] = {
     {"```", "", "a code fence of Markdown", "delete each line that begins with ```"},
     {"~~~", "", "a code fence of Markdown", "delete each line that begins with ~~~"},
-    {"NAME ", " ROLES ", "a table of nodes", GIVE_YAML},
+    {"NAME ", " ROLES ", "a table of nodes", HA_GIVE_NODES},
     {"NAME ", " CPU(cores) ", "the output of kubectl top", HA_GIVE_NODES},
     {"NODE ", " CPU REQUESTS ", "the output of kube-capacity", HA_GIVE_NODES},
-    {"NAME ", " AGE", "a table of kubectl", "add -o yaml to kubectl get"},
-    {"NAMESPACE ", " AGE", "a table of kubectl", "add -o yaml to kubectl get"},
+    {"NAME ", " AGE", "a table of kubectl", GIVE_YAML},
+    {"NAMESPACE ", " AGE", "a table of kubectl", GIVE_YAML},
     {"Roles: ", "", "the output of kubectl describe", HA_GIVE_NODES},
     {"Allocated resources:", "", "the output of kubectl describe", HA_GIVE_NODES},
     {"resource \"", "{", "Terraform", GIVE_TERRAFORM},
@@ -109,6 +109,26 @@ static int refuse_text(struct lines in, int fault_line, struct sim_err *err)
                 sim_err_hint(err, "%s", texts[i].advice);
                 return code;
             }
+        }
+    }
+    return 0;
+}
+
+/* A file of variables begins with NAME = VALUE, whatever its names are. */
+static int refuse_variables(struct lines in, struct sim_err *err)
+{
+    while (next_line(&in)) {
+        const char *rest = in.text + strcspn(in.text, " :#");
+
+        if (*rest == ' ' && rest[strspn(rest, " ")] == '=') {
+            const int code = ha_origin_error(
+                err, &in.place, "nines does not read Terraform's variables, or TOML");
+
+            sim_err_hint(err, "%s", GIVE_TERRAFORM);
+            return code;
+        }
+        if (strchr("#\r", *in.text) == NULL) {
+            break;
         }
     }
     return 0;
@@ -256,6 +276,7 @@ static int read_other_text(struct sim_arena *arena, struct lines in, int code,
     in.rest += ha_bom_length(in.rest, strlen(in.rest));
     refused = refuse_comment(in, fault_line, err);
     refused = refused != 0 ? refused : refuse_text(in, fault_line, err);
+    refused = refused != 0 ? refused : refuse_variables(in, err);
     return refused != 0 ? refused : code;
 }
 

@@ -293,7 +293,8 @@ static int read_host(struct loader *ld)
                                          equal_host(ld),
                                          l->objects,
                                          l->has_application,
-                                         ld->request->counts_nodes};
+                                         ld->request->counts_nodes,
+                                         ha_host_is_cloudless(l, ld->request->catalog)};
     struct ha_host *host = &ld->design->host;
     int code = ha_host_read(ld->in.arena, ld->host, &objects, ld->design->catalog.name,
                             host, ld->in.err);

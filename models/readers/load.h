@@ -11,6 +11,7 @@ struct ha_slice;
 struct ha_design_request {
     uint32_t n_files;
     const char *const *file; /* -f in order; "-" is standard input */
+    const char *flags; /* The flags that the file HA_FLAGS_NAME stands for; or NULL. */
     /* Not 0: the files from this one on may replace the host (other_host.h). */
     uint32_t first_own_file;
     uint32_t n_sets;

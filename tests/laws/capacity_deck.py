@@ -69,6 +69,7 @@ def holds_pods(pool, zones):
 
 
 def check_headroom(page, headroom, pools, zones):
+    headroom["requested"] -= headroom["waiting"]
     passes = all(holds_pods(pool, zones) for pool in pools)
     states = [headroom[key] for key in ("today", "planned") if key in headroom]
     keys = ["available"] + ["after_failure"] * (headroom["reserve"] != "fit")

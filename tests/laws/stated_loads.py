@@ -5,9 +5,10 @@
     stated_loads.py NINES grid|whole-grid
     stated_loads.py NINES FIRST_SEED LAST_SEED
 
-The grid crosses the forms of a load with growth, types and zones. Its counts, due months
-and chosen types are worked out here, from the clouds' published sizes, reservations and
-prices. `grid` saves time: each of its inputs has no growth, or one of the three in turn.
+The grid crosses the forms of a load with growth, types, zones and --survive node. Its counts, due
+months and chosen types are worked out here, from the clouds' published sizes, reservations and
+prices. `grid` saves time: each of its inputs has no growth, or one of the three in turn,
+and every fifth is also asked with --survive node.
 The seeds check three laws:
 
   - One load gets one count, as a share, as a total and in a host file.
@@ -85,13 +86,25 @@ def left_of(n_nodes, n_zones):
     return n_nodes - (1 if n_zones == 1 else math.ceil(n_nodes / n_zones))
 
 
-def expect(n_nodes, load, names, growth, n_zones):
+def is_risky(name, other, totals, is_new):
+    """Has a type less of a resource that the load leaves out? A new cluster loses no nodes,
+    so there it must have less for the same load."""
+    own, base = TYPES[name].offer, TYPES[other].offer
+    stated = next(r for r in range(3) if totals[r])
+    scale = max(own[stated] / base[stated], not is_new)
+    return any(own[r] < 0.8 * scale * base[r] for r in (0, 1) if not totals[r])
+
+
+def expect(n_nodes, load, names, growth, n_zones, survive=None):
+    n_zones = 1 if survive else n_zones  # N+1 does not depend on the zones.
     totals = totals_of(load, n_nodes, names[0])
     filled = {name: [filled_nodes(totals, GROWTHS[growth] ** month, name)
                      for month in range(13 if growth else 1)] for name in names}
     cost = {name: round(sum(least_nodes(f, n_zones) for f in filled[name][:12])
                         * TYPES[name].usd_hour, 6) for name in names}
-    chosen = min(names, key=lambda name: (cost[name], filled[name][-1]))
+    safe = [name for name in names if not any(is_risky(name, other, totals, not n_nodes)
+                                              for other in (names[:1] if n_nodes else names))]
+    chosen = min(safe, key=lambda name: (cost[name], filled[name][-1]))
     if n_nodes and cost[chosen] > 0.98 * cost[names[0]]:
         chosen = names[0]
     running, orders = n_nodes if n_nodes and chosen == names[0] else 0, []
@@ -104,10 +117,10 @@ def expect(n_nodes, load, names, growth, n_zones):
             "code": 3 if n_nodes and left_of(n_nodes, n_zones) < filled[names[0]][-1] else 0}
 
 
-def words_of(n_nodes, load, names, growth, n_zones):
+def words_of(n_nodes, load, names, growth, n_zones, survive=None):
     flags = {"--nodes": n_nodes, "--node-type": names[0], "--zones": n_zones,
              "--usage" if "%" in load else "--requests": load,
-             "--node-sizes": ",".join(names[1:]), "--growth": growth}
+             "--node-sizes": ",".join(names[1:]), "--growth": growth, "--survive": survive}
     return [f"{flag}={value}" for flag, value in flags.items() if value]
 
 
@@ -130,6 +143,7 @@ def check_grid(nines, is_whole):
              for turn, (load, names) in enumerate(itertools.product(LOADS, RIVALS))
              for n_zones in (1, 2, 3)
              for growth in (GROWTHS if is_whole else (None, rates[(turn + n_zones) % 3]))]
+    cells += [(*cell, "node") for cell in cells if cell[-1] > 1][::1 if is_whole else 5]
     breaches = [f"{' '.join(words_of(*cell))}: {'; '.join(faults)}"
                 for cell in cells if (faults := check_cell(nines, cell))]
     print(f"{len(cells) - len(breaches)} of {len(cells)} inputs agree with arithmetic")

@@ -108,7 +108,7 @@ eks() {
     says "Add nodes before month 2"
     says "the control plane has one replica"
     says "in month 2, grow the pool main from 3 to 6 nodes"
-    says "Then grow the pool main to 9 nodes before month 10"
+    says "The last of 2 orders, before month 10, leads to 9 nodes"
     says "The maximum of 3 nodes for the pool main is too low"
 }
 

@@ -113,7 +113,6 @@ objects() {
         --set 'host.storageClasses[0].name=local' --set 'host.storageClasses[0].provisioner=rancher.io/local-path'
     nines fleet "$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 2 --set host.whatIf.nodes=1
     expect_code 0
-    tr -s ' \n' ' ' <<<"$out" | grep -i "on 3 nodes, tenant may wait in a drain"
 }
 
 @test "a running pod whose volume or rules allow no other node waits, and is named" {
@@ -129,7 +128,8 @@ objects() {
     # The pod can move today, but not on the smaller count.
     objects 'node("a1", "a2", "b1", "b2"), (0 | pod("db"; "a1"; "1") | claim("db"))'
     nines fleet "$dump"
-    says "On 2 nodes, shop/db-a1-0 may wait in a drain"
+    says "shop/db-a1-0 has a zonal volume"
+    says "from 4 to 2 nodes"
     # A second node in the zone must have the room.
     objects "$db"'node("a1"), db("a2", "a3")'
     sized 3 '.worst_node.pods_without_room == 1' "$dump"

@@ -54,7 +54,7 @@ eks() {
 @test "the details of a growth list only the months in which nodes are added" {
     # The pool needs 3 nodes up to 67%, 6 up to 133%, and then 9. It reaches 163% in month 12.
     nines fleet $POOLS --set 'host.nodePools[1].usage=52%' --growth 10%/month -v
-    [ "$(sed -n '/^Growth/,/^$/p' <<<"$out" | awk 'NR > 3 && NF { printf "%s ", $1 }')" = "now 3 10 " ]
+    [ "$(sed -n '/^Schedule/,/^$/p' <<<"$out" | awk 'NR > 3 && NF { printf "%s ", $(1 + ($1 == ">")) }')" = "now 3 10 12 " ]
 }
 
 @test "growth names the pool that runs out first, and the month of its maximum" {

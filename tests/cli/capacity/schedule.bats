@@ -1,0 +1,138 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What an answer says that the user runs and pays, the failure that it sizes for, and new clusters.
+# shellcheck disable=SC2016,SC2154 # prices begin with $; helpers.bash sets out and err
+
+load ../helpers
+
+chosen='[.decision.alternatives[] | select(.chosen).name]'
+tenant=configs/designs/guide-corrected.yaml
+
+setup() {
+    tmp=$BATS_TEST_TMPDIR
+}
+
+says() {
+    [[ $(tr -s ' \n' ' ' <<<"$out") = *"$1"* ]] || { echo "$out"; return 1; }
+}
+
+@test "the head's price is the sum of the schedule, and the slides agree with the screen" {
+    tests/laws/printed_schedule.py "$NINES" price 1 6
+    tests/laws/printed_schedule.py "$NINES" slides 1 6
+}
+
+@test "nodes that stay are paid for, but rows are compared at their least size" {
+    # Ten nodes at $0.192/h cost $16,831 a year. The load fills 2.5 to 2.8 nodes, so four would do.
+    nines fleet --nodes 10 --node-type m5.xlarge --zones 1 --usage 25% --growth 1%/month --node-sizes r5.2xlarge
+    says 'you pay $16,831 to tolerate a node failure. With just the needed nodes, it would be $6,732'
+    nines fleet --nodes 10 --node-type m5.xlarge --zones 1 --usage 25% --growth 1%/month
+    says 'now 100% 4 10 28% CPU $1,403'
+}
+
+@test "each month with an order has a row, and Order names the next and the last" {
+    # The load fills 18 nodes, and 56.5 in a year.
+    nines fleet --nodes 20 --node-type m5.xlarge --zones 1 --usage 90% --growth 10%/month --charts "$tmp"
+    [ "$(grep -c '% CPU' <<<"$out")" = 13 ]
+    says "in month 1, grow the workers from 20 to 21 nodes"
+    says 'The last of 12 orders, before month 12, leads to 58 nodes ($8,135/mo).'
+    [ "$(grep -c '>[0-9]*% CPU<' "$tmp/changes.svg")" = 13 ]
+}
+
+@test "no sentence describes the nodes that a what-if starts with" {
+    nines fleet --nodes 11 --node-type m5.large --usage 60% --vary zones=2,3
+    expect_code 3
+    says "your 11 nodes (\$771/mo) are enough"
+    says "Exit code 3 comes from the alternative with 2 zones, and not from today's cluster."
+    refute says "run out"
+}
+
+@test "--survive sets the failure of the verdict, the choice and the order" {
+    local nodes=(fleet --nodes 9 --node-type m5.xlarge) line
+
+    answers 3 '.decision.order.nodes == 12' "${nodes[@]}" --usage 80% --survive zone
+    answers 0 '.decision.order == null and .sizes[0].nodes_needed.zone_loss == 12' "${nodes[@]}" --usage 80% --survive node
+    answers 3 '.decision.order.nodes == 10' "${nodes[@]}" --usage 95% --survive node
+    answers 0 "$chosen == [\"1 zone\"]" "${nodes[@]}" --zones 1 --usage 50% --vary zones=1,3 --survive node
+    answers 3 '.decision.headline == "Not zone-tolerant"' "${nodes[@]}" --zones 1 --usage 10% --survive zone
+    answers 3 '.decision.headline == "Not zone-tolerant"' "${nodes[@]}" --zones 1 --survive zone
+    nines "${nodes[@]}" --survive=drain --usage 80%
+    expect_code 2
+    read -ra line <<<"${err##*for example: nines }"
+    answers 3 '.decision.order.nodes == 10' "${line[@]}"
+}
+
+@test "repeated flags merge their keys, and memory may be in GB" {
+    local nodes=(fleet --nodes 6 --node-type 8x32) shares='.sizes[0].requested_share | [.cpu, .memory | . * 100 | round]'
+
+    answers 3 "$shares == [90, 20]" "${nodes[@]}" --usage cpu=90% --usage memory=20%
+    answers 0 "$shares == [50, 20]" "${nodes[@]}" --usage 50% --usage memory=90% --usage Memory=20%
+    answers 0 "$shares == [30, 30]" "${nodes[@]}" --usage cpu=90% --usage 30%
+    for unit in GB GiB; do
+        answers 0 '.sizes[0].pools[0].resources | [.cpu.requested, .memory.requested / 1073741824] == [12, 60]' \
+            "${nodes[@]}" --requests "cpu=3,memory=60$unit" --requests cpu=12
+    done
+    nines fleet $tenant --tenants 1 --workload cpu=2 --workload memory=3GB
+    says "request 2 CPU and 3Gi"
+}
+
+@test "no type with less of an unstated resource is chosen" {
+    local nodes=(fleet --nodes 9 --node-type m5.2xlarge)
+
+    answers 0 "$chosen == [\"m5.2xlarge\"]" "${nodes[@]}" --usage memory=60% --node-sizes r5.xlarge,r5.2xlarge
+    answers 0 "$chosen == [\"m6a.2xlarge\"]" "${nodes[@]}" --usage memory=60% --node-sizes r5.xlarge,m6a.2xlarge
+    answers 0 "$chosen == [\"r5.xlarge\"]" "${nodes[@]}" --usage memory=60%,cpu=5% --node-sizes r5.xlarge
+    nines fleet --requests cpu=40 --node-sizes c5.xlarge,m5.xlarge
+    says "Use m5.xlarge"
+    says "The stated load has no memory"
+}
+
+@test "a machine of no cloud takes 110 pods" {
+    sized 0 '.nodes_needed.node_loss == 3' --nodes 3 --zones 1 --node-type 16x64 --requests pods=220
+    sized 3 '.nodes_needed.node_loss == 5' --nodes 3 --zones 1 --node-type 16x64 --requests pods=220 --catalog aws
+}
+
+@test "a new cluster is sized with its settings and its design" {
+    # 30 CPUs fill 15.3 nodes of which half is kept free, so each zone needs 8.
+    sized 0 '.nodes == 24 and .passes' --requests cpu=30 --node-type m5.xlarge --set host.margin=50%
+    sized 0 '.nodes == 9 and .passes' --requests cpu=30 --node-type m5.xlarge --survive node
+    nines fleet $tenant --tenants 12 --node-type m5.xlarge --nodes 30 -o json --method crude --years 0.1
+    sized 0 ".nodes == $(jq .sizes[0].nodes_needed.zone_loss <<<"$out") and .passes" $tenant --tenants 12 --node-type m5.xlarge
+    nines fleet $tenant --tenants 12 --node-type m5.xlarge
+    says "Order Create"
+    refute says "your"
+}
+
+@test "types are named alike, and warnings on them fit the choice" {
+    answers 0 '[.decision.alternatives[].name] == ["8 CPU, 16Gi", "16 CPU, 32Gi"]' \
+        fleet --nodes 6 --node-type 8x16=9/month --usage 50% --node-sizes 8x16Gi=9/month,16x32=20/month
+    nines fleet --nodes 6 --node-type r5.large --usage cpu=60%,memory=10% --node-sizes m5.large
+    says 'instead of $552/mo with r5.large'
+    refute says DaemonSets
+    refute says burstable
+    nines fleet --nodes 6 --node-type Standard_D4s_v5 --usage 60% --node-sizes Standard_B4ms
+    says "Standard_B4ms is burstable"
+    nines fleet --nodes 6 --node-type e2-standard-4 --usage 40% --vary spot=0%,100%
+    says 'est. $206/mo'
+}
+
+@test "the margin, the spare nodes and the zones are named rightly" {
+    nines fleet --nodes 15 --node-type m5.xlarge --usage 70% --set host.margin=28%
+    says "beside the 28% margin"
+    nines fleet --nodes 8 --node-type m5.xlarge --zones 1 --usage 70% --set host.spareNodes=2
+    says "N+2 THE FAILURE"
+    says "8 93% CPU"
+    nines fleet --nodes 4 --node-type m5.xlarge --zones 2
+    refute says "in one zone"
+}
+
+@test "a table of pools with long names and growth stays whole" {
+    nines fleet configs/reviews/pools-host.yaml --set 'host.nodePools[0].name=storefront-on-demand' --growth 2%/month
+    grep -E '^. storefront-on-demand .* - +3$' <<<"$out"
+}
+
+@test "the headroom leaves out only the pods that wait for their zone" {
+    local nodes=(--nodes 6 --node-type m5.xlarge --usage 20% --method crude --years 0.1)
+
+    answers 0 '.decision.headroom.waiting == 0' fleet "${nodes[@]}" --set host.margin=20%
+    answers 0 '.decision.headroom | .waiting > 0 and .waiting < .requested / 3' fleet $tenant --tenants 1 --workload cpu=2 "${nodes[@]}"
+}
