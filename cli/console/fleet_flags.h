@@ -16,10 +16,9 @@
 
 struct cli_fleet_flags {
     const char *tenants, *running, *workload, *node_sizes,
-        *growth; /* as typed, or NULL */
-    struct cli_list
-        workloads; /* each --workload, before they merge; the caller frees it */
-    enum ha_reserve survive; /* as in struct ha_fleet_order */
+        *growth;               /* as typed, or NULL */
+    struct cli_list workloads; /* each --workload; the caller frees it */
+    enum ha_reserve survive;   /* as in struct ha_fleet_order */
     struct ha_node_sizes sizes;
     double monthly_frac; /* of --growth */
     bool is_range;

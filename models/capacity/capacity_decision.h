@@ -93,8 +93,7 @@ struct ha_capacity_decision {
     const struct ha_alternative *planned;
     /* That schedule as a table. It has no rows unless the load grows. */
     struct ha_capacity_table periods;
-    const char
-        *periods_title; /* A clause on the last order; NULL unless there are several. */
+    const char *periods_title; /* a clause on the last of several orders; or NULL */
     struct ha_capacity_words headline;
     const char *title;    /* The decision without a full stop, for a slide. */
     const char *subtitle; /* What the title leaves out of the headline; or NULL. */

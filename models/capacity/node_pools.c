@@ -317,8 +317,7 @@ static struct ha_pool_amounts add_up(const struct ha_host *host,
 /* Some nodes, with what they have and what is requested of them. */
 struct portion {
     double all, used;
-    double
-        waiting; /* the part of `used` that pods request which wait for these nodes */
+    double waiting; /* the requests of the pods that wait for these nodes */
 };
 
 /* Notes the failure that takes `lost` out of `whole`, if it is the worst so far. */
