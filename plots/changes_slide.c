@@ -86,7 +86,7 @@ static double put_period(struct plot_chart *chart, const struct ha_capacity_tabl
 
         if (has_headings) {
             plot_table_heading(
-                chart, x, PLOT_LEFT, width_px,
+                chart, x, PLOT_LEFT, 0.7 * width_px,
                 plot_words("%c%s", toupper((unsigned char)*heading), heading + 1).s);
         } else {
             plot_label_lines(chart, x, y, font, &lines);

@@ -46,12 +46,13 @@ static void put_words(const struct ha_capacity_decision *d, struct sim_arena *ar
     const struct ha_capacity *c = d->deciding;
     const char *whose = d->figures->is_assumed ? "the assumed" : "today's";
     char *title = sim_arena_printf(
-        arena, "%s%s %s%s has %s %s%s, and its pods request %s",
+        arena, "%s%s %s%s has %s %s%s, and its pods %srequest %s",
         h->failure != NULL ? plot_words("after %s, ", h->failure).s : "", whose,
         h->pool != NULL ? "pool " : "cluster",
         h->pool != NULL ? ha_short(h->pool, 40).s : "",
         amount_words(h, h->state[0].left).s, units[h->resource].name,
-        h->failure != NULL ? " left" : "", amount_words(h, h->requested).s);
+        h->failure != NULL ? " left" : "", c->today.load_frac > 1 ? "would " : "",
+        amount_words(h, h->requested).s);
     const bool has_variant =
         d->question.ask == HA_ASK_COUNTS && d->focus->variant->title != NULL;
     const struct ha_name load = plot_words(
@@ -64,7 +65,8 @@ static void put_words(const struct ha_capacity_decision *d, struct sim_arena *ar
                has_variant || c->n_tenants != (c->today.n_wanted > 0 ? 1 : 100) ? load.s
                                                                                 : NULL);
     plot_foot(chart,
-              plot_words("The bars show what pods can use%s.%s",
+              plot_words("The bars show what pods can use%s%s.%s",
+                         h->has_daemons ? " beside DaemonSets" : "",
                          ha_kept_free_words(arena, c->today.margin_frac),
                          h->waiting > 0
                              ? " The requests leave out pods that wait for their node."

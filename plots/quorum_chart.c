@@ -12,6 +12,7 @@
 #include <math.h>
 
 #include "models/advice/words/quorum_words.h"
+#include "models/advice/words/decision_words.h"
 #include "models/analysis/quorum_losses.h"
 #include "models/infra/cause_words.h"
 #include "plots/shown_designs.h"
@@ -188,7 +189,9 @@ bool plot_chart_quorum(const struct plot_designs *designs, struct plot_chart *ch
         return false;
     }
     sim_arena_init(&arena);
-    plot_title(chart, ha_quorum_title(&arena, s), ha_quorum_subtitle(&arena, s));
+    plot_title(chart, ha_quorum_title(&arena, s),
+               ha_join(&arena, left.per_year > 0 ? "That excludes the last row." : NULL,
+                       ha_quorum_subtitle(&arena, s)));
     sim_arena_clear(&arena);
     plot_foot(chart, "Lines are 95% confidence intervals. Brief losses count too.");
 

@@ -129,6 +129,11 @@ static int report_cluster(struct cli_asked_designs *a, struct ha_comparison *c)
     if (answer.nodes == NULL) {
         return CLI_EXIT_INTERRUPTED;
     }
+    if (a->effort.survive >= 0) {
+        fputs("note: --survive has no effect on a report's counts; nines fleet takes "
+              "it\n",
+              stderr);
+    }
     if (!a->talk.is_quiet) {
         printf("%s\n", a->page);
     }

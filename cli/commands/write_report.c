@@ -88,6 +88,13 @@ static const struct ha_capacity *count_nodes(struct sim_arena *arena,
     return rc == 0 && ha_capacity_order(c)->n > 0 ? c : NULL;
 }
 
+/* Returns the row whose nodes the report orders. A design that nines has proposed is in
+ * none of the user's files, so the current one stands for it. */
+static uint32_t written_row(const struct ha_decision *d)
+{
+    return d->row[d->today].is_proposed ? d->start : d->today;
+}
+
 /* Steps may add pods, and so nodes beyond the order for the design as it is `written`.
  * Returns 0 if they add none, or if the number is not known. */
 static uint32_t count_advised_nodes(struct sim_arena *arena,
@@ -96,7 +103,7 @@ static uint32_t count_advised_nodes(struct sim_arena *arena,
                                     const struct sim_study *study)
 {
     const struct ha_capacity *before =
-        d->chosen != d->today ? count_nodes(arena, written, study) : NULL;
+        d->chosen != written_row(d) ? count_nodes(arena, written, study) : NULL;
     const struct ha_capacity *after =
         before != NULL ? count_nodes(arena, d->row[d->chosen].finding.target, study)
                        : NULL;
@@ -173,7 +180,7 @@ struct ha_settings cli_report_grown_host(const struct ha_comparison *c,
 static const struct ha_target *find_given(const struct cli_report_answer *report)
 {
     const struct ha_decision *decision = report->compared.decision;
-    const struct ha_advice_row *row = &decision->row[decision->today];
+    const struct ha_advice_row *row = &decision->row[written_row(decision)];
     const struct ha_comparison *given = report->on_given_host;
 
     if (given == NULL) {

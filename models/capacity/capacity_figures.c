@@ -175,7 +175,8 @@ static uint32_t deciding_pool(const struct ha_capacity *c,
             changes(c, plan, i) +
             a->requested / (1 + a->requested + a->left[ha_capacity_top(c)]);
 
-        if (rank > most && a->requested > 0 && c->pools->pool[i].leader == i) {
+        if (rank > most * (1 + HA_USAGE_ROUNDING) && a->requested > 0 &&
+            c->pools->pool[i].leader == i) {
             most = rank;
             found = i;
         }
@@ -269,6 +270,7 @@ static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
         add_state(&h, c->pools, own->pool, i);
     }
     h.requested -= h.waiting;
+    h.has_daemons = c->use[i].of_span[h.resource].overhead > 0;
     h.n_states = shows_verdict(&h, c) ? h.n_states : 0;
     return h;
 }

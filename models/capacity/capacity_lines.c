@@ -177,9 +177,11 @@ static const char *lacking_words(struct sim_arena *arena,
                                  const struct ha_alternative *row)
 {
     struct ha_capacity_words words = ha_standing_words(arena, &row->lacking->today);
-    const char *when =
-        row->is_current && (row->point == NULL || row->lacking == row->point) ? " today"
-                                                                              : "";
+    const char *when = row->is_current &&
+                               !row->variant->target->design.host.is_default &&
+                               (row->point == NULL || row->lacking == row->point)
+                           ? " today"
+                           : "";
 
     if (ha_pools_count_leaders(row->lacking->pools) > 1 &&
         ha_capacity_is_short(row->lacking)) {

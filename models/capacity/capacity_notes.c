@@ -127,7 +127,7 @@ static void note_failures(struct noter *n, const struct ha_alternative *row)
     const struct ha_reserves *r = &n->c->reserves;
 
     if (row->variant->request.survive == HA_RESERVE_NODE) {
-        note(n, LEFT_OUT("zone outages"), NULL);
+        note(n, ASSUMED("no headroom is needed for a zone outage"), NULL);
     } else if (n->aim != HA_RESERVE_ZONE) {
         note(n, ASSUMED("all nodes are in one zone, so only node failures are judged"),
              NULL);
@@ -290,8 +290,8 @@ struct ha_notes ha_capacity_notes(struct sim_arena *arena,
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
         note_row(&n, row);
     }
-    if (d->question.assumes_zones && d->question.n_variants == 1 &&
-        d->row->c->today.n_zones > 1) {
+    if (d->question.assumes_zones && n.design->host.has_usage &&
+        d->question.n_variants == 1 && d->row->c->today.n_zones > 1) {
         note(&n, ASSUMED("the nodes are in %u zones", d->row->c->today.n_zones), NULL);
     }
     if (running != NULL) { /* Some notes are made only when the files are parsed. */

@@ -373,6 +373,11 @@ static void fill_alternative(const char **cell, struct sim_arena *arena,
                             ? "some pods"
                             : ha_counted(arena, evicted.n_pending, "pod");
     }
+    /* A total of several pools may have another mix of types than the row's nodes. */
+    if (ask == HA_ASK_ENOUGH && ha_pools_count_leaders(a->c->pools) > 1 &&
+        ha_counted_pools(a) != 1) {
+        cell[NODE] = cell[ZONE] = NULL;
+    }
     if (ask == HA_ASK_ENOUGH) {
         cell[ORDER] = count;
         cell[COST] = cost;

@@ -51,7 +51,8 @@ static const char *purpose_words(struct sim_arena *arena,
                                  const struct ha_capacity_decision *d,
                                  const struct ha_capacity *c, bool is_tolerant)
 {
-    bool is_drain = false;
+    bool is_drain =
+        d->aim == HA_RESERVE_NODE && c->today.n_zones > 1 && c->today.n_wanted > 0;
 
     for (uint32_t i = 0; i < c->pools->n; i++) {
         is_drain |= ha_capacity_setting(c, i) == HA_RESERVE_NODE &&
@@ -176,7 +177,7 @@ static const char *rival_words(struct sim_arena *arena,
     }
     if (part.n == ha_counted_part(d->chosen, &d->chosen->size).n &&
         ha_alternative_cents(row) != ha_alternative_cents(d->chosen)) {
-        return TEXT("%s/mo with %s",
+        return TEXT("%s/mo for as many with %s",
                     ha_price_words(arena, part.usd_month, part.is_price_estimate),
                     ha_short(row->name, 48).s);
     }
@@ -344,7 +345,7 @@ static void set_title(struct ha_capacity_decision *d, struct sim_arena *arena)
              : *words)
             .reason;
     const char *sentence = TEXT("%c%s", toupper((unsigned char)*reason), reason + 1);
-    const char *purpose = TEXT("These counts are enough %s.",
+    const char *purpose = TEXT("The recommended count is enough %s.",
                                purpose_words(arena, d, row->c, tolerates(row)));
 
     if (d->n == 1 && d->saving != NULL && d->order == NULL && d->unread == NULL) {

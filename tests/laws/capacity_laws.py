@@ -326,6 +326,8 @@ def check_slide(seed, folder):
     flags = [*r.choice(loads), *r.choice(compared), "--export", f"json={folder}/fleet.json"]
     screen = " ".join(nines("fleet", *files, *flags, "--charts", str(folder)).stdout.split())
     known = numbers_of(json.loads((folder / "fleet.json").read_text()))
+    pools = json.loads((folder / "fleet.json").read_text())["sizes"][0]["pools"]
+    known |= {round(sum(pool["resources"]["memory"]["requested"] for pool in pools) / 2**30)}
     slide = (folder / "capacity.svg").read_text()
     headline = re.search("<desc>(.*?)<", slide)[1].replace("&apos;", "'").replace("&#39;", "'")
     lead = re.split(":|, although there is room|, and short of room", headline)[0]

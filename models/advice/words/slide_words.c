@@ -72,12 +72,18 @@ const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary
     return n > 0 ? TEXT("%s, and %s", lead, fixes) : lead;
 }
 
-/* The table has no figure for a design without its fixes, so the gain includes them. */
+/* The table has no figure for a design without its fixes, so the gain includes them.
+ * A gain that a cheaper row has too is not that of the switch. */
 const char *ha_switch_words(const struct ha_decision *d, const struct ha_summary *s)
 {
     struct sim_arena *arena = d->arena;
+    bool is_cause = cuts_downtime(s->current, s->recommended);
 
-    if (!cuts_downtime(s->current, s->recommended)) {
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        is_cause &= r->row->usd_month >= s->recommended->row->usd_month ||
+                    strcmp(r->downtime, s->recommended->downtime) != 0;
+    }
+    if (!is_cause) {
         const char *tiebreak = ha_tiebreak_words(d);
 
         return tiebreak != NULL ? tiebreak : "";

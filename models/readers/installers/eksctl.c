@@ -436,7 +436,9 @@ static void add_group(struct eks *e, const struct ha_yaml *group, bool is_manage
 
     if (ha_count_in(ha_yaml_text(ha_yaml_get(group, "maxSize"), "")) > count) {
         ha_draft_assume_as(
-            d, ha_assumed(HA_MINOR, "%s autoscaler", can_grow ? "an" : "no"),
+            d,
+            ha_assumed(HA_MINOR, "%s autoscaler for %.40s", can_grow ? "an" : "no",
+                       ha_yaml_get(pool, "name")->text),
             can_grow ? "an autoscaler grows %.40s to its maxSize"
                      : "no autoscaler for %.40s, so its maxSize does not act",
             ha_yaml_get(pool, "name")->text);

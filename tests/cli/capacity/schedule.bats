@@ -106,7 +106,7 @@ says() {
     answers 0 '[.decision.alternatives[].name] == ["8 CPU, 16Gi", "16 CPU, 32Gi"]' \
         fleet --nodes 6 --node-type 8x16=9/month --usage 50% --node-sizes 8x16Gi=9/month,16x32=20/month
     nines fleet --nodes 6 --node-type r5.large --usage cpu=60%,memory=10% --node-sizes m5.large
-    says 'instead of $552/mo with r5.large'
+    says 'instead of $552/mo for as many with r5.large'
     refute says DaemonSets
     refute says burstable
     nines fleet --nodes 6 --node-type Standard_D4s_v5 --usage 60% --node-sizes Standard_B4ms
@@ -135,4 +135,21 @@ says() {
 
     answers 0 '.decision.headroom.waiting == 0' fleet "${nodes[@]}" --set host.margin=20%
     answers 0 '.decision.headroom | .waiting > 0 and .waiting < .requested / 3' fleet $tenant --tenants 1 --workload cpu=2 "${nodes[@]}"
+}
+
+@test "a report counts the nodes of a design that nines proposes" {
+    # With three replicas, the tenants need 35 CPUs after a zone outage. Four nodes offer 31.
+    echo 'controlPlane: {statefulSet: {resources: {requests: {cpu: 200m, memory: 256Mi}}}}' | file one.yaml
+    nines report "$tmp/one.yaml" --node-type m5.2xlarge --workload cpu=1,memory=1Gi --tenants 25 --survive node \
+        --years 1 --method crude -O "$tmp/page.html"
+    grep -q 'You need 6 nodes' "$tmp/page.html"
+    grep -q 'With the recommended steps it takes 9 nodes' "$tmp/page.html"
+    nines report --node-type m5.2xlarge --requests cpu=9 --survive node -O "$tmp/page.html"
+    err_has "--survive has no effect"
+}
+
+@test "no total of several pools stands beside nodes of another mix" {
+    nines fleet configs/reviews/pools-host.yaml --set 'host.nodePools[1].taints=null' --vary nodes=3,4
+    says "HEADROOM FOR"
+    refute says ZONE-TOLERANT
 }
