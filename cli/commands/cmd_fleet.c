@@ -114,6 +114,7 @@ static int parse(int argc, char **argv, struct asked *a)
                          a->fleet.tenants != NULL &&
                              strchr(a->fleet.tenants, '+') != NULL);
         designs->input.cluster.other_types = a->fleet.node_sizes;
+        designs->input.cluster.counts_tenants = a->fleet.running == NULL;
         code = cli_cluster_settle(&designs->input, &designs->words, argv);
     }
     if (code == CLI_PARSED && designs->words.n + designs->input.files.n == 0) {
@@ -266,12 +267,11 @@ static int load_and_study(struct asked *a)
 
 int cmd_fleet(int argc, char **argv)
 {
-    struct asked a = {
-        .designs.input.is_whole = true,
-        .designs.input.cluster = {.counts_nodes = true, .counts_tenants = true},
-        .designs.may_not_fit = true,
-        .designs.is_about_capacity = true,
-        .effort = cli_effort_default()};
+    struct asked a = {.designs.input.is_whole = true,
+                      .designs.input.cluster.counts_nodes = true,
+                      .designs.may_not_fit = true,
+                      .designs.is_about_capacity = true,
+                      .effort = cli_effort_default()};
     a.effort.precision = a.effort.usual_precision = PRECISION;
     sim_arena_init(&a.arena);
     int code = parse(argc, argv, &a);

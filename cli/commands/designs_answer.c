@@ -228,7 +228,8 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
                          a->designs.replicas == NULL && a->designs.regions == NULL);
         a->designs.input.cluster.other_types = a->fleet.node_sizes;
         a->designs.input.cluster.counts_nodes = a->answer_cluster != NULL;
-        a->designs.input.cluster.counts_tenants = a->fleet.tenants != NULL;
+        a->designs.input.cluster.counts_tenants =
+            a->fleet.tenants != NULL && a->fleet.running == NULL;
         a->designs.input.cluster.needs_design = true;
         code = cli_cluster_settle(&a->designs.input, &a->designs.words, a->argv);
     }

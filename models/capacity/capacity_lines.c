@@ -266,6 +266,10 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
         add_lacking(d, arena);
     }
     if (d->focus->c->is_load_unknown) {
+        ha_line_add(d, HA_IN_HEAD,
+                    d->question.is_growing
+                        ? "The maxima leave room for a year of growth."
+                        : NULL);
         ha_line_add_both(
             d, HA_IN_HEAD, NULL,
             ha_yaml_count(d->focus->variant->target->design.host.listed_nodes) > 0

@@ -301,8 +301,10 @@ static struct ha_capacity_words enough_words(struct sim_arena *arena,
     SIM_CHECK(told != NULL);
     d->lacking = told->lacking != NULL ? told : NULL;
     d->told = told;
-    struct ha_capacity_words words = ha_standing_words(
-        arena, told->lacking != NULL ? &told->lacking->today : &told->c->today);
+    struct ha_standing s = (told->lacking != NULL ? told->lacking : told->c)->today;
+
+    s.whose = d->is_new ? "the" : s.whose;
+    struct ha_capacity_words words = ha_standing_words(arena, &s);
 
     if (d->subject != NULL && told->lacking != NULL &&
         ha_capacity_is_short(told->lacking)) {

@@ -100,6 +100,10 @@ says() {
     nines fleet $tenant --tenants 12 --node-type m5.xlarge
     says "Order Create"
     refute says "your"
+    nines fleet --requests cpu=1 --node-type m5.large --vary nodes=1,2
+    says "the 3 nodes tolerate"
+    nines fleet $tenant --tenants 12 --node-type m5.xlarge --running 3
+    err_has "--nodes is missing"
 }
 
 @test "types are named alike, and warnings on them fit the choice" {
@@ -121,8 +125,10 @@ says() {
     nines fleet --nodes 8 --node-type m5.xlarge --zones 1 --usage 70% --set host.spareNodes=2
     says "N+2 THE FAILURE"
     says "8 93% CPU"
-    nines fleet --nodes 4 --node-type m5.xlarge --zones 2
+    nines fleet --nodes 4 --node-type m5.xlarge --zones 2 --growth 100%/year
     refute says "in one zone"
+    says "leave room for a year of growth"
+    says "4 37% 25%"
 }
 
 @test "a table of pools with long names and growth stays whole" {
