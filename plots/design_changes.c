@@ -39,9 +39,11 @@ int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
 {
     const struct ha_summary *s = d->summary;
     const char *warning = ha_label_text(HA_LABEL_WARNING);
-    struct plot_changes changes = {.panel_title =
-                                       "The recommendation comes with caveats",
-                                   .heading = {"Change", "What it brings"}};
+    /* In a comparison, a warning may be about a row that is not recommended. */
+    struct plot_changes changes = {
+        .panel_title = d->n_compared > 1 ? "The comparison comes with caveats"
+                                         : "The recommendation comes with caveats",
+        .heading = {"Change", "What it brings"}};
     struct sim_arena arena;
 
     sim_arena_init(&arena);

@@ -258,9 +258,9 @@ static void note_storage(struct ha_target *target)
             is_used |= w->has_volume && ha_host_class(host, w->storage_class) == class;
         }
         if (class->is_guessed && is_used) {
-            NOTE(ha_assumed(HA_DECISIVE, "%s is an SSD of the provider", class->name),
-                 "storage class \"%s\" has the unknown driver %s, and is taken as an "
-                 "SSD of the provider",
+            NOTE(ha_assumed(HA_DECISIVE, "%s performs like an SSD", class->name),
+                 "storage class \"%s\" has the unknown driver %s, and gets the figures "
+                 "of an SSD of the provider",
                  class->name, ha_yaml_text_at(class->object, "provisioner"));
         }
     }

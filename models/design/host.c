@@ -257,7 +257,7 @@ static int read_kind(struct ha_host_reader *r, const struct ha_yaml *class,
 
 static const struct ha_yaml *make_class(struct sim_arena *arena, const char *driver,
                                         const struct ha_storage_class *class,
-                                        const struct ha_yaml *parameters)
+                                        const struct ha_yaml *item)
 {
     struct ha_yaml *object = ha_yaml_new_map(arena);
     struct ha_yaml *metadata;
@@ -278,7 +278,16 @@ static const struct ha_yaml *make_class(struct sim_arena *arena, const char *dri
     ha_tree_set_text(arena, object, "provisioner", driver);
     ha_tree_set_text(arena, object, "volumeBindingMode",
                      class->is_immediate ? "Immediate" : "WaitForFirstConsumer");
-    ha_tree_set_tree(arena, object, "parameters", parameters);
+    ha_tree_set_tree(arena, object, "parameters", ha_yaml_get(item, "parameters"));
+    if (ha_yaml_count(ha_yaml_get(item, "zones")) > 0) {
+        struct ha_yaml *term = ha_tree_add_map(
+            arena, ha_tree_set_list(arena, object, "allowedTopologies"));
+        struct ha_yaml *rule = ha_tree_add_map(
+            arena, ha_tree_set_list(arena, term, "matchLabelExpressions"));
+
+        ha_tree_set_text(arena, rule, "key", "topology.kubernetes.io/zone");
+        ha_tree_set_tree(arena, rule, "values", ha_yaml_get(item, "zones"));
+    }
     return object;
 }
 
@@ -300,8 +309,7 @@ static int read_class(struct ha_host_reader *r, const struct ha_yaml *item,
     out->is_immediate = strcmp(mode, "Immediate") == 0;
     code = read_kind(r, item, driver, out);
     if (code == 0) {
-        out->object =
-            make_class(r->in.arena, driver, out, ha_yaml_get(item, "parameters"));
+        out->object = make_class(r->in.arena, driver, out, item);
     }
     return code;
 }

@@ -34,7 +34,7 @@ const struct ha_storage_words ha_storage_words[] = {
     [HA_DOUBT_UNKNOWN] = {"redundant storage", "a single storage server"},
     [HA_DOUBT_SHARE_POD] = {"a redundant share", "a share that one node exports"},
     [HA_DOUBT_ONE_COPY] = {"separate nodes, with one copy each", "one storage node"},
-    [HA_DOUBT_NFS] = {"a redundant NFS server", "an NFS server on one machine"}};
+    [HA_DOUBT_NFS] = {"a redundant file server", "a file server on one machine"}};
 
 /* Is the text one of the words, "a|b", whatever its case? */
 static bool matches(const char *text, const char *words)

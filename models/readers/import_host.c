@@ -437,6 +437,30 @@ static void put_pools(struct importer *im)
     }
 }
 
+/* A driver may have its own label for the zone, such as topology.gke.io/zone. */
+static void put_class_zones(struct importer *im, const struct ha_yaml *class)
+{
+    const struct ha_yaml *terms = part(class, "allowedTopologies", HA_YAML_LIST);
+    const char *head = "    zones:\n";
+
+    for (uint32_t t = 0; t < terms->n; t++) {
+        const struct ha_yaml *rules =
+            part(terms->item[t], "matchLabelExpressions", HA_YAML_LIST);
+
+        for (uint32_t i = 0; i < rules->n; i++) {
+            const struct ha_yaml *values = part(rules->item[i], "values", HA_YAML_LIST);
+            const char *name = strrchr(ha_yaml_text_at(rules->item[i], "key"), '/');
+            const bool is_zone = name != NULL && strcmp(name, "/zone") == 0;
+
+            for (uint32_t k = 0; is_zone && k < values->n; k++) {
+                fprintf(im->out, "%s      - %s\n", head,
+                        word(im, ha_yaml_text(values->item[k], "")));
+                head = "";
+            }
+        }
+    }
+}
+
 static void put_class(struct importer *im, const struct ha_yaml *class)
 {
     const char *driver = ha_yaml_text(ha_yaml_get(class, "provisioner"), "");
@@ -459,6 +483,7 @@ static void put_class(struct importer *im, const struct ha_yaml *class)
     fprintf(
         im->out, "    volumeBindingMode: %s\n",
         word(im, ha_yaml_text(ha_yaml_get(class, "volumeBindingMode"), "Immediate")));
+    put_class_zones(im, class);
     for (uint32_t p = 0; p < parameters->n; p++) {
         fprintf(im->out, "%s      %s: %s\n", p == 0 ? "    parameters:\n" : "",
                 word(im, parameters->entry[p].key),

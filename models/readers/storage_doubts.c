@@ -127,8 +127,11 @@ void ha_doubt_claim(struct ha_design *design, struct ha_workload *w,
     const char *class = NULL;
     struct sim_err ignored;
 
-    if (ha_host_class_of_claim(&design->arena, &host, claim, named, &class, &ignored) ==
-        0) {
+    if (is_shared && ha_yaml_text(named, "-")[0] == '\0') {
+        /* An empty class asks for a volume that was made by hand, on any server. */
+        raise_doubt(w, HA_DOUBT_NFS);
+    } else if (ha_host_class_of_claim(&design->arena, &host, claim, named, &class,
+                                      &ignored) == 0) {
         ha_doubt_class(design, w, ha_host_class(&host, class), is_shared);
     } else {
         doubt_name(w, ha_yaml_text(named, ""), is_shared);

@@ -32,7 +32,10 @@ CLASSES = [("synology-iscsi-storage", "csi.san.synology.com"),
            ("fsx-sc", "fsx.csi.aws.com"),
            ("efs-sc", "efs.csi.aws.com"),
            ("local-path", "rancher.io/local-path"),
-           ("openebs-hostpath", "openebs.io/local")]
+           ("openebs-hostpath", "openebs.io/local"),
+           ("linstor-lvm", "linstor.csi.linbit.com"),
+           ("px-db", "pxd.portworx.com"),
+           ("mayastor-1", "io.openebs.csi-mayastor")]
 
 
 def judge(program, objects, name, flags):

@@ -55,6 +55,16 @@ static void add_migrations(struct list *f, const struct ha_decision *d)
 {
     struct ha_words all = {.n = 0};
 
+    /* The steps start at the first row, which may not be the design that runs. */
+    if (!d->summary->current->is_current && d->patch.lint != NULL && d->recommends &&
+        !d->keeps) {
+        const char *words = ha_migration_between(
+            f->arena, d->patch.lint->design, &d->row[d->today].finding.target->design);
+
+        if (words != NULL) {
+            ha_words_add(&all, f->arena, words);
+        }
+    }
     for (const struct ha_step *step = d->path.first; step != NULL; step = step->next) {
         if (ha_step_is_advised(step) && d->recommends) {
             ha_step_list_migrations(&all, f->arena, &d->path, step);

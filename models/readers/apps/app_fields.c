@@ -60,9 +60,11 @@ static void search_claims(const struct ha_app *app, const struct ha_yaml *worklo
                 search_of(app, ha_app_find(&app->objects, workload,
                                            "PersistentVolumeClaim", name));
 
-            n_claims += !ha_app_is_shared_claim(of_claim.object);
             search_object(app, of_claim.object);
-            ha_claim_list_empty_class(&of_claim, of_claim.object, "");
+            if (!ha_app_is_shared_claim(of_claim.object)) {
+                n_claims++;
+                ha_claim_list_empty_class(&of_claim, of_claim.object, "");
+            }
         }
     }
 }

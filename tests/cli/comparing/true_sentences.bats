@@ -29,6 +29,7 @@ local_etcd() {
         tr -s ' \n' ' ' <<<"$text" |
             grep 'With 1 node, the only copy of the data is on one machine. The data are lost once in [4-6] years'
     done
+    pdftotext "$t/c/changes.pdf" - | grep 'The comparison comes with caveats'
 }
 
 @test "without a count of the losses, the hardware gives their rate, and a network disk has none" {
@@ -53,6 +54,30 @@ local_etcd() {
     answers 0 "$has | not" "${lint[@]}"
     file two.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a], nodePools: [{count: 2}]}'
     answers 0 "$has" "${lint[@]}" -f "$t/two.yaml"
+}
+
+@test "local disks that exist are a finding only if one node has most of them" {
+    file nodes.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a], nodePools: [{count: 3, nodeNames: [n1, n2, n3]}]}'
+    for row in 'false n1 n2 n3' 'true n1 n2 n1' 'true n1 n2'; do
+        local_etcd 3
+        i=0
+        for node in ${row#* }; do
+            echo "--- {apiVersion: v1, kind: PersistentVolume, metadata: {name: pv$i}, spec: {local: {path: /kv},
+                storageClassName: local-path, claimRef: {name: data-kv-$((i++)), namespace: default},
+                nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions:
+                [{key: kubernetes.io/hostname, operator: In, values: [$node]}]}]}}}}"
+        done >>"$t/kv.yaml"
+        answers 0 "any(.findings[]; .rule == \"node-local-data\") == ${row%% *}" \
+            lint "$t/kv.yaml" -f "$t/nodes.yaml" --no-price --fail-on never
+    done
+}
+
+@test "a met RPO names its assumed backup in the head and on the first slide" {
+    nines compare --control-plane rke2 --replicas 3,5 --rpo 13h "${quick[@]}" --charts "$t/c"
+    expect_code 0
+    for text in "$(sed '/^$/q' <<<"$out")" "$(pdftotext -raw "$t/c/summary.pdf" -)"; do
+        tr -s ' \n' ' ' <<<"$text" | grep 'A backup every 12 h is assumed'
+    done
 }
 
 @test "sizes rise in the text but not in the JSON, and a certain outage is no risk" {

@@ -128,7 +128,7 @@ cured() {
     says host.nfsServer=redundant
     ends 0 "${design[@]}" --set host.nfsServer=redundant
     ends 3 "${design[@]}" --set host.nfsServer=single
-    says "it depends on an NFS server on one machine"
+    says "it depends on a file server on one machine"
     nines audit "${design[@]}" "${quick[@]}"
     expect_code 4
 }

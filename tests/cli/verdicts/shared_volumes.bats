@@ -70,6 +70,19 @@ doubted() {
     doubted
 }
 
+@test "a shared claim with an empty class is judged by its volume, and doubted without it" {
+    { web "$CLAIM"; claim 'storageClassName: "", volumeName: pv'; } | file app.yaml
+    doubted
+    volume 'csi: {driver: fsx.csi.aws.com}' >>"$t/app.yaml"
+    ends 4 "$t/app.yaml" --survive node
+    says "a redundant file server"
+    refute says "the default class is assumed"
+    sed -i s/fsx/efs/ "$t/app.yaml"
+    ends 0 "$t/app.yaml" --survive node
+    { web "$CLAIM"; claim 'storageClassName: null'; } | file app.yaml
+    ends 0 "$t/app.yaml" --survive node
+}
+
 # The real scheduler put all three pods on the volume's node, and left a new pod Pending after a
 # patch with anti-affinity.
 @test "pods that share a local volume run on its node, and no patch spreads them" {

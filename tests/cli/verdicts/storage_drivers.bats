@@ -76,6 +76,7 @@ nodes() {
 
 @test "leaving out the StorageClass of a well-known name never gives a pass" {
     tests/laws/named_storage.py "$NINES" 1 5
+    tests/laws/named_storage.py "$NINES" 17 19
 }
 
 @test "a known driver is doubted if its volumes may all lie in one zone" {
@@ -134,7 +135,22 @@ nodes() {
     file host.yaml <<<"$out"
     etcd 3 "$(rules kv zone)" | file app.yaml
     ends 4 "$t/app.yaml" -f "$t/host.yaml" --survive node
+    says "disks performs like an SSD"
     ends 0 "$t/app.yaml" -f "$t/host.yaml" --survive node --set 'host.storageClasses[0].like=rbd'
+}
+
+@test "import keeps the zones to which a class is tied" {
+    nodes
+    etcd 3 "$(rules kv zone)" | file app.yaml
+    for row in '4 topology.kubernetes.io b' '4 topology.gke.io c' '0 topology.kubernetes.io a,b,c'; do
+        read -r expected domain zones <<<"$row"
+        file class.yaml <<<"{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: disks},
+            provisioner: driver.longhorn.io,
+            allowedTopologies: [{matchLabelExpressions: [{key: $domain/zone, values: [$zones]}]}]}"
+        nines import "$t/nodes.yaml" "$t/class.yaml"
+        file host.yaml <<<"$out"
+        ends "$expected" "$t/app.yaml" -f "$t/host.yaml" --survive zone
+    done
 }
 
 @test "fewer copies or an unknown driver never give a better verdict" {
