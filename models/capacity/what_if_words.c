@@ -227,7 +227,9 @@ static struct ha_capacity_words cheapest_words(struct sim_arena *arena,
         lead = TEXT("%s, and add nodes now", lead);
     }
     if (keeps_own_nodes(row)) {
-        need = TEXT("%s. With just the needed nodes, it would be %s", need,
+        need = TEXT("%s. With %s, it would be %s", need,
+                    row->usd_year < row->schedule.usd_year ? "just the needed nodes"
+                                                           : "the full counts",
                     ha_price_words(arena, row->usd_year, row->size.is_price_estimate));
     }
     if (rival->size.n == 0) {

@@ -44,6 +44,8 @@ says() {
     says "your 11 nodes (\$771/mo) are enough"
     says "Exit code 3 comes from the alternative with 2 zones, and not from today's cluster."
     refute says "run out"
+    nines fleet --nodes 11 --node-type m5.large --usage 60% --vary zones=2,3 --growth 1%/year
+    says 'you pay $9,257 to tolerate a zone outage. With the full counts, it would be $10,098'
 }
 
 @test "--survive sets the failure of the verdict, the choice and the order" {
