@@ -137,7 +137,7 @@ bool plot_headroom_fill(const void *decision, struct plot_chart *chart)
         h->n_states * ((h->failure != NULL ? 2.0 : 1) * PITCH_PX + GROUP_PX) - GROUP_PX;
     struct sim_arena arena;
 
-    if (h->n_states == 0) {
+    if (!h->is_drawn) {
         return false;
     }
     sim_arena_init(&arena);

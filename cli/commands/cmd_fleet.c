@@ -34,11 +34,9 @@ static const struct cli_usage usage = {
         "  " CLI_FLEET_IN_ONE_LINE "\n"
         "  nines fleet --node-type m6i.2xlarge --requests "
         "cpu=120,memory=400Gi,pods=300\n"
-        "  nines fleet vcluster.yaml -f host.yaml --tenants 12\n"
         "  nines fleet vcluster.yaml -f host.yaml --tenants 30 --growth 8%/month\n"
         "  nines fleet vcluster.yaml -f host.yaml --tenants 12 --vary zones=3,2\n"
-        "  nines fleet vcluster.yaml --tenants 20 --replicas 3,5,7\n"
-        "  nines fleet vcluster.yaml --tenants 20 --workload cpu=2,memory=4Gi\n"
+        "  nines fleet vcluster.yaml --tenants 20 --replicas 3,5,7 --workload cpu=2\n"
         "  nines fleet vcluster.yaml --tenants 20 --node-sizes c6i.2xlarge,16x64Gi\n"
         "  nines fleet a.yaml c.yaml -f host.yaml --tenants 5+20\n"
         "  nines fleet nodes.yaml --usage 60%",

@@ -203,19 +203,21 @@ static void add_state(struct ha_pool_headroom *h, const struct ha_pools *all,
 
 /* Today's sums must fall short if and only if the verdict does, for the resource that
  * the verdict names. The planned sums must not. They must also explain the plan's size:
- * if they would do with one node fewer in each zone, something else has set it. */
-static bool shows_verdict(const struct ha_pool_headroom *h, const struct ha_capacity *c)
+ * if even the waiting pods would fit with one node fewer in each zone, something else
+ * has set it. */
+static bool shows_verdict(const struct ha_pool_headroom *h, const struct ha_capacity *c,
+                          double requested)
 {
     const struct ha_pool_state *last = &h->state[h->n_states - 1];
 
-    if (h->requested == 0 || last->left < h->requested ||
-        (h->n_states > 1 && last->left - last->step >= h->requested)) {
+    if (requested <= 0 || last->left < requested ||
+        (h->n_states > 1 && last->left - last->step >= h->requested + h->waiting)) {
         return false;
     }
     if (c->today.lack == HA_LACKS_NOTHING) {
-        return h->state->left >= h->requested;
+        return h->state->left >= requested;
     }
-    return c->today.lack == HA_LACKS_ROOM && h->state->left < h->requested &&
+    return c->today.lack == HA_LACKS_ROOM && h->state->left < requested &&
            (h->pool != NULL ||
             strcmp(c->today.short_of, ha_short_of_resource[h->resource]) == 0);
 }
@@ -271,7 +273,9 @@ static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
     }
     h.requested -= h.waiting;
     h.has_daemons = c->use[i].of_span[h.resource].overhead > 0;
-    h.n_states = shows_verdict(&h, c) ? h.n_states : 0;
+    h.is_drawn = shows_verdict(&h, c, h.requested);
+    h.n_states =
+        h.is_drawn || shows_verdict(&h, c, h.requested + h.waiting) ? h.n_states : 0;
     return h;
 }
 

@@ -48,6 +48,7 @@ struct ha_pool_headroom {
     /* The requests of the pods that need room, and of those that wait for a failed
      * zone. */
     double requested, waiting;
+    bool is_drawn; /* False if only the sum with the waiting pods shows the verdict. */
     bool has_daemons;  /* True if DaemonSets take a part, which no amount includes. */
     uint32_t n_states; /* Today's comes first, and then the planned one, if any. */
     struct ha_pool_state {

@@ -24,10 +24,11 @@
 
 #define LOAD_POOL_LABEL "nines/load-pool"
 
-/* Labels with these prefixes say where a node is, and in which group. */
+/* Labels with these prefixes say where a node is, in which group, and if it is spot. */
 #define SYSTEM_PREFIXES                                                                \
     "topology.kubernetes.io|failure-domain.beta.kubernetes.io|nines|"                  \
-    "eks.amazonaws.com|alpha.eksctl.io"
+    "eks.amazonaws.com|alpha.eksctl.io|node-lifecycle|karpenter.sh|cloud.google.com|"  \
+    "topology.gke.io|kubernetes.azure.com"
 
 struct group {
     const struct ha_host_node *node; /* It stands for all, and is a worker if any is. */

@@ -18,7 +18,7 @@ deck() {
 # pools USAGE: writes host.yaml, with 8 nodes of 8 CPUs in each of two pools, in two zones.
 pools() {
     file host.yaml <<EOF
-{apiVersion: nines/v1, kind: Host, zones: [a, b], usage: {cpu: $1}, nodePools: [
+{apiVersion: nines/v1, kind: Host, zones: [a, b], usage: {cpu: $1, memory: 1%}, nodePools: [
   {name: general, count: 4, price: 100/month, capacity: {cpu: 8, memory: 32Gi}, allocatable: {cpu: 8}},
   {name: jobs, count: 4, price: 100/month, capacity: {cpu: 8, memory: 32Gi}, allocatable: {cpu: 8},
    taints: [{key: jobs}]}]}
@@ -89,20 +89,20 @@ EOF
     grep -q '>Grow a, b and c each from 2 to 4 nodes<' "$tmp/changes.svg"
 }
 
-@test "the slide headroom says if its requests include pods that wait in the failure" {
+@test "the slide headroom says if its requests leave out pods that wait in the failure" {
     file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b],
         nodePools: [{count: 1, capacity: {cpu: 8, memory: 32Gi, pods: 15}}]}'
     file tenant.yaml <<<'controlPlane: {statefulSet: {highAvailability: {replicas: 1}}}'
     deck '. != null' "$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 15 --workload cpu=100m,memory=256Mi,pods=3
-    grep -F "would wait for their node" "$tmp/headroom.svg"
+    grep -F "leave out pods that wait" "$tmp/headroom.svg"
     pools 60%
     deck '. != null' "$tmp/host.yaml"
-    refute grep -F "would wait for their node" "$tmp/headroom.svg"
+    refute grep -F "leave out pods that wait" "$tmp/headroom.svg"
     file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b, c], usage: 22%, nodePools: [
         {name: user, count: 3, capacity: {cpu: 8, memory: 32Gi}},
         {name: system, count: 1, capacity: {cpu: 4, memory: 16Gi}}]}'
-    deck '.headroom | .pool == null and .today.nodes == 12' "$tmp/host.yaml"
-    refute grep -F "would wait for their node" "$tmp/headroom.svg"
+    deck '.headroom | .pool == "user" and .today.nodes == 9' "$tmp/host.yaml"
+    refute grep -F "leave out pods that wait" "$tmp/headroom.svg"
 }
 
 @test "a table whose columns leave no room for the blocks cuts no heading" {

@@ -88,7 +88,7 @@ setup() {
 @test "designs whose outage risks differ only by noise show one figure" {
     nines compare configs/reviews/{vcluster,no-spread}.yaml -f configs/reviews/gke.yaml \
         --set host.usage=60% "${short[@]}" -o json
-    is '[.advice.summary.rows[].drain_outage_risk] | unique | length == 1 and .[0] > 0'
+    is '[.advice.summary.rows[].if_a_node_fails_in_a_drain.text] | unique | length == 1 and (.[0] | test("^down"))'
 }
 
 @test "sizes whose downtimes differ only by noise show one figure" {

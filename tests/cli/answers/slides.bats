@@ -131,7 +131,7 @@ deck_laws.check_design_deck(*deck_laws.draw(sys.argv[1], "compare", "three.yaml"
     # The other node of the zone holds three pods, so the fourth has no place.
     tight_fleet fleet --tenants 1..30
     expect_code 3
-    err_has "Slides: $t/c/slides.pdf (capacity, basis)" # the sums have room
+    err_has "Slides: $t/c/slides.pdf (capacity, changes, basis)" # the sums have room
     pdftotext "$t/c/fleet.pdf" - | grep 'With 4 virtual clusters, 1 pod stays Pending if node .* is drained'
     mv "$t/c/slides.pdf" "$t/first.pdf"
     tight_fleet fleet --tenants 1..30 -j 1 -q

@@ -363,7 +363,7 @@ holds_pods() {
 
 @test "the slide names the cheapest type, and has one bar for the current one" {
     eks 'addons: []' 'instanceType: m5.xlarge'
-    nines fleet "$eks" --set host.usage.cpu=50% --node-sizes m5.xlarge,c5.xlarge --charts "$BATS_TEST_TMPDIR"
+    nines fleet "$eks" --set host.usage.cpu=50%,host.usage.memory=10% --node-sizes m5.xlarge,c5.xlarge --charts "$BATS_TEST_TMPDIR"
     out_has "Switch to c5.xlarge: you need 3 nodes"
     grep -q '<desc>Switch to c5.xlarge: you need 3 nodes' "$BATS_TEST_TMPDIR/capacity.svg"
     [ "$(grep -c ' rule "m5.xlarge"' "$BATS_TEST_TMPDIR/capacity.dat")" = 1 ]

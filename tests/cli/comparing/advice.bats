@@ -35,18 +35,22 @@ ask() {
     is '.advice | .design == "3 replicas" and (.fixes | index("no-selector"))'
     is '[.designs[].design.name] == [.fixed[].design] and (.designs | length) == 3'
     is '.advice.gap | .cause == "change-induced outage" and .slo_met_share_with_set.low > 0.85'
-    price=$(grep -A2 ' no-selector$' <<<"$out" | grep -oE 'saves [0-9.]+ to [0-9.]+ min')
+    # Each command fits its own rows, so the gains agree only to their last printed digit.
+    gain='(.advice.steps[] | select(.rule == "no-selector").saved_min_per_year)'
+    compared=$(jq -c "$gain" "$BATS_TEST_TMPDIR/json")
+    is_alike="all(\"low\", \"estimate\", \"high\"; . as \$k | \$own[\$k] - ($compared)[\$k] | fabs < 0.1)"
 
     ask run -v $guide -f $host
     [[ $out == "Recommendation: add the missing labelSelector to etcd, and make 3 more fixes."* ]]
-    out_has "The fix $price a year."
+    is "$gain as \$own | $is_alike"
+    price=$(grep -A2 ' no-selector$' <<<"$out" | grep -oE 'saves [0-9.]+ to [0-9.]+ min')
     valid "$schemas/nines-result-v1.schema.json" "$BATS_TEST_TMPDIR/json"
     is '.fixed[0].downtime_min_per_year == .advice.downtime_min_per_year'
 
     ask plan -v $guide -f $host --slo 99.95 --vary replicas=2,3,5
     expect_code 0
     [[ $out == "Recommendation: keep 3 replicas, add the missing labelSelector to etcd, and make 3 more fixes."* ]]
-    out_has "The fix $price a year."
+    is "$gain as \$own | $is_alike"
     valid "$schemas/nines-plan-v1.schema.json" "$BATS_TEST_TMPDIR/json"
     is '.advice | .design == "3 replicas" and (.fixes | index("no-selector"))'
 

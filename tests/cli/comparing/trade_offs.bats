@@ -9,7 +9,7 @@ load ../application_helpers
 @test "fixes that change an outage risk only by noise keep its figure" {
     nines run configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml -o json
     is '.advice.summary.rows | .[0].drain_outage_risk > 0
-        and .[1].drain_outage_risk == .[0].drain_outage_risk'
+        and .[1].if_a_node_fails_in_a_drain.text == .[0].if_a_node_fails_in_a_drain.text'
 }
 
 # With this seed, the small fixes of the chosen design seem to save 17 s a year.

@@ -196,7 +196,7 @@ refused() {
 }
 
 @test "other files are called by their name, with what to give" {
-    refused '{apiVersion: karpenter.sh/v1, kind: NodePool}' 'Karpenter NodePool' 'kubectl get nodes -o yaml'
+    refused '{apiVersion: karpenter.sh/v1, kind: NodePool}' 'Karpenter NodePool' 'kubectl get nodes,pods'
     nines show $small -f "$BATS_TEST_TMPDIR/input"
     err_has 'did not read the cluster'
     nines fleet $small -f "$BATS_TEST_TMPDIR/input"

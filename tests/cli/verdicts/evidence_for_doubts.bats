@@ -191,7 +191,7 @@ ROWS
     nines run "$app" --replicas 3 "${quick[@]}"
     tr -s ' \n' ' ' <<<"$out" | grep -q 'kv has 3 members'
     voters kv 4 kv-{0..4} >"$app" # the majority is 3 either way
-    gate 0
+    gate 0 --set host.usage=0% # On partly full nodes, two of the four can share one.
 }
 
 @test "an unknown resource may name its storage class in a map" {

@@ -91,9 +91,11 @@ gathers() {
 @test "two or three replicas without a rule pass on even zones" {
     ruled "affinity: {}"
     for replicas in 2 3; do
-        verdict 0 zone ruled.yaml -f two.yaml --replicas $replicas
-        verdict 0 zone ruled.yaml -f six.yaml --replicas $replicas
+        verdict 0 zone ruled.yaml -f two.yaml --replicas $replicas --set host.usage=0%
+        verdict 0 zone ruled.yaml -f six.yaml --replicas $replicas --set host.usage=0%
     done
+    verdict 4 zone ruled.yaml -f two.yaml --replicas 2 # On partly full nodes, they can share a zone.
+    verdict 0 zone ruled.yaml -f six.yaml --replicas 3
 }
 
 @test "a replaced machine leaves two of five members on one node" {

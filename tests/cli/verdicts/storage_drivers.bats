@@ -180,3 +180,11 @@ nodes() {
         ends "$expected" "$t/values.yaml" -f "$t/nodes.yaml" --survive "$failure"
     done
 }
+
+@test "import warns that it leaves out a Ceph pool" {
+    echo '{apiVersion: ceph.rook.io/v1, kind: CephBlockPool, metadata: {name: p}, spec: {replicated: {size: 1}}}' >"$t/pool.yaml"
+    echo '{apiVersion: v1, kind: Node, metadata: {name: a}, status: {allocatable: {cpu: 8, memory: 32Gi}}}' >"$t/node.yaml"
+    nines import "$t/node.yaml" "$t/pool.yaml"
+    expect_code 0
+    err_has "no Ceph pools"
+}
