@@ -354,15 +354,17 @@ static void move_to_settings(struct sim_arena *arena, struct cli_cluster *c,
 /* A cluster without any nodes is new if it has a load: totals, or a design. */
 static bool is_new_cluster(const struct cli_cluster *c, const struct cli_list *files)
 {
-    if (c->nodes != NULL || cli_file_of_nodes(files) != NULL) {
+    const bool may_have_tenants = c->counts_tenants && c->type != NULL &&
+                                  c->usage == NULL && !cli_plane_has_machines(c);
+
+    /* The files come last, because --max-time does not limit their reading yet. */
+    if (c->nodes != NULL ||
+        !(c->requests != NULL ? c->counts_nodes : may_have_tenants) ||
+        cli_file_of_nodes(files) != NULL) {
         return false;
     }
-    if (c->requests != NULL) {
-        return c->counts_nodes;
-    }
-    return c->counts_tenants && c->type != NULL && c->usage == NULL &&
-           !cli_plane_has_machines(c) &&
-           (c->plane != NULL || cli_file_of_design(files, true) != NULL);
+    return c->requests != NULL || c->plane != NULL ||
+           cli_file_of_design(files, true) != NULL;
 }
 
 static int settle(struct cli_input *input, const struct cli_list *files, char **argv)

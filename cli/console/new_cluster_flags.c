@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "cli/console/cluster_flags.h"
-#include "cli/console/signals.h"
 #include "models/text/input_faults.h"
 #include "models/text/source_line.h"
 
@@ -20,7 +19,7 @@
 static uint32_t count_nodes(struct ha_comparison *c, struct cli_fleet_flags *fleet,
                             uint64_t seed)
 {
-    const struct sim_study study = {.seed = seed, .stop = cli_stop_flag()};
+    const struct sim_study study = {.seed = seed};
     const bool has_several =
         fleet->tenants != NULL && strchr(fleet->tenants, '+') != NULL;
     struct ha_capacity_request request = {has_several ? c->n_targets : 1, c->target,
