@@ -290,7 +290,7 @@ struct ha_notes ha_capacity_notes(struct sim_arena *arena,
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
         note_row(&n, row);
     }
-    if (d->question.assumes_zones && n.design->host.has_usage &&
+    if (d->question.assumes_zones && d->row->variant->target->design.host.has_usage &&
         d->question.n_variants == 1 && d->row->c->today.n_zones > 1) {
         note(&n, ASSUMED("the nodes are in %u zones", d->row->c->today.n_zones), NULL);
     }

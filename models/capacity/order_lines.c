@@ -56,7 +56,8 @@ static void add_last_order(struct ha_capacity_decision *d, struct sim_arena *are
 
 static void add_creation(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
-    const uint32_t n = d->order->n;
+    const struct ha_nodes_needed *first = &d->planned->schedule.next->size;
+    const uint32_t n = first->n;
     const uint32_t n_zones = d->planned->c->today.n_zones;
     const char *where = n % n_zones == 0
                             ? TEXT(" (%u in each of %u zones)", n / n_zones, n_zones)
@@ -64,12 +65,12 @@ static void add_creation(struct ha_capacity_decision *d, struct sim_arena *arena
     const char *step =
         TEXT("create %s of %s%s%s", ha_counted(arena, n, "node"),
              d->chosen != NULL && d->question.sizes->n > 0 ? d->chosen->name
-                                                           : d->order->pool->type,
+                                                           : first->pool->type,
              n_zones > 1 ? where : "", d->growth != NULL ? " now" : "");
 
     d->steps.step[d->steps.n++] = step;
     d->steps_title =
-        TEXT("the new cluster starts with %s", ha_nodes_words(arena, d->order));
+        TEXT("the new cluster starts with %s", ha_nodes_words(arena, first));
     ha_line_add_both(d, HA_LABEL_ORDER, NULL, ha_sentence_of(arena, step));
 }
 
