@@ -38,16 +38,6 @@ struct members {
     double rtt_s[HA_ELECTION_MAX_MEMBERS][HA_ELECTION_MAX_MEMBERS];
 };
 
-static uint32_t zone_of_node(const struct ha_host *host, const char *name)
-{
-    uint32_t n = 0;
-
-    while (n + 1 < host->n_nodes && strcmp(host->node[n].name, name) != 0) {
-        n++;
-    }
-    return host->node[n].zone;
-}
-
 /* The next zone with a node, going round. */
 static uint32_t next_zone(const struct ha_host *host, uint32_t zone)
 {
@@ -68,9 +58,12 @@ static void place_members(const struct ha_design *design, const struct ha_worklo
 
     m->n = w->replicas;
     for (uint32_t i = 0; i < m->n; i++) {
-        m->zone[i] = w->node != NULL ? zone_of_node(host, w->node[i])
-                     : i > 0         ? next_zone(host, m->zone[i - 1])
-                                     : host->node[0].zone;
+        const struct ha_host_node *own =
+            w->node != NULL ? ha_node_named(host, w->node[i]) : NULL;
+
+        m->zone[i] = own != NULL ? own->zone
+                     : i > 0     ? next_zone(host, m->zone[i - 1])
+                                 : host->node[0].zone;
         for (uint32_t k = 0; k < i; k++) {
             m->rtt_s[i][k] = ha_round_trip_s(design, m->zone[i], m->zone[k]);
             m->rtt_s[k][i] = m->rtt_s[i][k];

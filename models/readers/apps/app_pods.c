@@ -18,6 +18,7 @@
 #include "models/design/host.h"
 #include "models/design/live_pods.h"
 #include "models/design/pod_resources.h"
+#include "models/design/sites.h"
 #include "models/design/syncer.h"
 #include "models/readers/apps/app_data.h"
 #include "models/design/workload_pods.h"
@@ -232,7 +233,7 @@ static void read_volume(struct ha_app *app, struct ha_app_part *part)
 static void pin(struct ha_app *app, struct ha_yaml *spec, const char *name)
 {
     struct sim_arena *arena = app->in.arena;
-    const struct ha_host *host = &app->design->host;
+    const struct ha_host_node *node = ha_node_named(&app->design->host, name);
     const struct ha_yaml *own = ha_yaml_get(spec, "tolerations");
     struct ha_yaml *all = ha_tree_set_list(arena, spec, "tolerations");
     struct ha_yaml *any = ha_tree_add_map(arena, all);
@@ -243,13 +244,9 @@ static void pin(struct ha_app *app, struct ha_yaml *spec, const char *name)
     for (uint32_t i = 0; i < ha_yaml_count(own); i++) {
         ha_yaml_append(arena, all, own->item[i]);
     }
-    for (uint32_t n = 0; n < host->n_nodes; n++) {
-        if (strcmp(host->node[n].name, name) == 0) {
-            label = ha_yaml_text(
-                ha_yaml_get(ha_yaml_at(host->node[n].object, "metadata.labels"),
-                            HOSTNAME),
-                name);
-        }
+    if (node != NULL) {
+        label = ha_yaml_text(
+            ha_yaml_get(ha_yaml_at(node->object, "metadata.labels"), HOSTNAME), name);
     }
     ha_tree_set_text(arena, ha_tree_set_map(arena, spec, "nodeSelector"), HOSTNAME,
                      label);
