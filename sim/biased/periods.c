@@ -242,6 +242,19 @@ static int compare_atoms(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
+/* Markov's inequality: a window over the budget has at least that much downtime, so a
+ * small mean leaves room for few of them. The jackknife does not know this, and is far
+ * too wide when the share rests on one long outage. */
+static void bound_by_mean(struct sim_service_result *service, double budget_frac)
+{
+    struct sim_estimate *met = &service->slo_met_share;
+
+    if (met->is_known && !service->is_flagged && budget_frac > 0.0) {
+        const double least = 1.0 - service->unavailability.high / budget_frac;
+        met->low = fmax(met->low, fmin(least, met->value));
+    }
+}
+
 void sim_bias_fill_windows(struct sim_result *result, const struct sim_batches *view)
 {
     struct sim_service_result *service = &result->service[view->service];
@@ -251,6 +264,7 @@ void sim_bias_fill_windows(struct sim_result *result, const struct sim_batches *
     if (dist.hits > 0.0) {
         service->slo_met_share =
             met_share(view, &dist, result->budget_s, result->window_s);
+        bound_by_mean(service, result->budget_s / result->window_s);
     }
     if (!(dist.hits > 0.0) || dist.hits > MOST_HITS) {
         return;

@@ -25,6 +25,12 @@ ask() {
     is '.services[0].unavailability.high < 1 - (.advice.highest_slo_met | tonumber) / 100'
 }
 
+@test "a mean under a twentieth of the budget shows that 95% of years keep it" {
+    nines run tests/data/readers/installers/kamaji.yaml --slo 99.5 --export "json=$BATS_TEST_TMPDIR/json"
+    expect_code 0
+    is '.services[0] | .unavailability.high < 0.005 / 20 and .slo_met_share.low > 0.9999 - .unavailability.high / 0.005'
+}
+
 @test "with --sure, only the share of periods counts" {
     ask run "${design[@]}" "${slo[@]}" --sure 95%
     expect_code 0
