@@ -136,7 +136,7 @@ uint32_t ha_worst_pool(const struct ha_capacity *c)
         const double frac = c->use[i].after[ha_capacity_top(c)].requested_frac;
         const double rank = ha_capacity_added(c, i) > 0
                                 ? (double)first_lack(c, i) - frac / (1 + frac)
-                                : HA_N_RESERVES;
+                                : (double)HA_N_RESERVES;
 
         if (rank < least - HA_USAGE_ROUNDING) {
             least = rank;
