@@ -76,7 +76,7 @@ static double raw_moment(const struct sim_dist *dist, int k)
     case SIM_DIST_EXPONENTIAL:
         return factorial[k] * pow(dist->a, k);
     case SIM_DIST_WEIBULL:
-        return pow(dist->a, k) * exp(lgamma(1.0 + k / dist->b));
+        return pow(dist->a, k) * exp(lgamma_r(1.0 + k / dist->b, &(int){0}));
     case SIM_DIST_GAMMA:
         return gamma_moment(dist->a, dist->b, k);
     case SIM_DIST_LOGNORMAL:
@@ -124,7 +124,8 @@ struct sim_dist sim_dist_weibull(double scale_s, double shape)
 struct sim_dist sim_dist_weibull_mean(double mean_s, double shape)
 {
     SIM_CHECK(is_positive(mean_s) && is_positive(shape));
-    return sim_dist_weibull(mean_s / exp(lgamma(1.0 + 1.0 / shape)), shape);
+    return sim_dist_weibull(mean_s / exp(lgamma_r(1.0 + 1.0 / shape, &(int){0})),
+                            shape);
 }
 
 struct sim_dist sim_dist_gamma(double scale_s, double shape)

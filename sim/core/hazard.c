@@ -57,7 +57,7 @@ static double gamma_log_upper(double k, double x)
             break;
         }
     }
-    return k * log(x) - x - lgamma(k) + log(h);
+    return k * log(x) - x - lgamma_r(k, &(int){0}) + log(h);
 }
 
 static double gamma_hazard(double scale_s, double shape, double t_s)
@@ -68,7 +68,7 @@ static double gamma_hazard(double scale_s, double shape, double t_s)
         return -gamma_log_upper(shape, x);
     }
     if (x < 1e-8 * (shape + 1.0)) { /* first term of the series, exact to 1e-8 x^k */
-        double lower = exp(shape * log(x) - lgamma(shape + 1.0));
+        double lower = exp(shape * log(x) - lgamma_r(shape + 1.0, &(int){0}));
 
         return hazard_of_lower(lower * (1.0 - x * shape / (shape + 1.0)));
     }
@@ -234,7 +234,7 @@ static double gamma_hazard_inverse(const struct sim_dist *dist, double h)
     double shape = dist->b;
     double lower = -expm1(-h);
     /* P(k, x) <= x^k / Gamma(k + 1) gives a bound from below, the start. */
-    double lo = dist->a * exp((log(lower) + lgamma(shape + 1.0)) / shape);
+    double lo = dist->a * exp((log(lower) + lgamma_r(shape + 1.0, &(int){0})) / shape);
     double hi;
 
     lo = fmax(lo * (1.0 - 1e-12), 1e-308);
@@ -407,7 +407,8 @@ static double mixture_hazard_rate(const struct sim_dist *dist, double t_s)
 static double gamma_hazard_rate(const struct sim_dist *dist, double t_s)
 {
     double x = t_s / dist->a;
-    double log_density = (dist->b - 1.0) * log(x) - x - lgamma(dist->b) - log(dist->a);
+    double log_density =
+        (dist->b - 1.0) * log(x) - x - lgamma_r(dist->b, &(int){0}) - log(dist->a);
 
     return exp(log_density + gamma_hazard(dist->a, dist->b, t_s));
 }

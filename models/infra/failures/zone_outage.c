@@ -41,10 +41,11 @@ static const uint16_t *hit_counts(struct sim_arena *arena, uint32_t n, double hi
     uint16_t *count = sim_arena_calloc(arena, HA_HIT_SHARES, sizeof *count);
     const double p = fmin(fmax(hit_p, 1e-12), 1 - 1e-12);
     double below_p = 0; /* P(fewer than k are hit) */
+    int sign;           /* lgamma would keep it in a global, which all threads share */
     uint32_t i = 0;
     for (uint32_t k = 0; k <= n && i < HA_HIT_SHARES; k++) {
-        below_p += exp(lgamma(n + 1.0) - lgamma(k + 1.0) - lgamma(n - k + 1.0) +
-                       k * log(p) + (n - k) * log1p(-p));
+        below_p += exp(lgamma_r(n + 1.0, &sign) - lgamma_r(k + 1.0, &sign) -
+                       lgamma_r(n - k + 1.0, &sign) + k * log(p) + (n - k) * log1p(-p));
         while (i < HA_HIT_SHARES && (i + 0.5) / HA_HIT_SHARES < below_p) {
             count[i++] = (uint16_t)k;
         }
