@@ -23,6 +23,7 @@ void fuzz_layers(fuzz_filler fill, fuzz_user use, const char *text, size_t size)
     memset(&design, 0, sizeof(design));
     sim_arena_init(&design.arena);
     ha_layers_init(&layers, &design.arena, &chart);
+    layers.request = &request; /* as ha_layers_read does */
     code = fill(&layers, text, size, &err);
     design.docs = layers.docs;
     design.value_blocks = layers.blocks;
