@@ -297,7 +297,7 @@ bool ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
 
     d->host_values = tree;
     h->node = copy_of(a, h->node, h->n_nodes, HA_MOST_NODES, sizeof(*h->node));
-    h->spare = copy_of(a, h->spare, h->n_spares, HA_MOST_NODES, sizeof(*h->spare));
+    h->spare = copy_of(a, h->spare, h->n_spares, h->n_spares + 1, sizeof(*h->spare));
     h->group = copy_of(a, h->group, h->n_groups, HA_MOST_NODES, sizeof(*h->group));
     h->others = pods;
     pods->pod = copy_of(a, pods->pod, pods->n, pods->n + 1, sizeof(*pods->pod));

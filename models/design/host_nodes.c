@@ -364,7 +364,7 @@ static int add_spares(struct ha_host_reader *r, const struct ha_yaml *pool,
     }
     for (uint32_t i = 1; i <= n; i++) {
         node = pool_node(r, pool, zone, "-spare", i, &node);
-        r->out->spare[r->out->n_spares++] = node;
+        ha_host_add_spare(r->in.arena, r->out, &node);
     }
     return 0;
 }
@@ -566,8 +566,7 @@ int ha_host_read_nodes(struct ha_host_reader *r)
     int code;
 
     r->out->node = sim_arena_calloc(r->in.arena, HA_MOST_NODES, sizeof(*r->out->node));
-    r->out->spare =
-        sim_arena_calloc(r->in.arena, HA_MOST_NODES, sizeof(*r->out->spare));
+    r->out->spare = sim_arena_calloc(r->in.arena, 1, sizeof(*r->out->spare));
     r->out->group =
         sim_arena_calloc(r->in.arena, HA_MOST_NODES, sizeof(*r->out->group));
     r->out->n_groups = 1;

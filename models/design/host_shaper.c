@@ -397,7 +397,7 @@ static void write_group(struct ha_shaper *s, const struct ha_node_row *first)
         } while (ha_intern_find_text(&s->r->node_name, name) >= 0);
         (void)ha_intern_text(&s->r->node_name, name);
         ha_node_set_name(s->arena, &spare, name);
-        host->spare[host->n_spares++] = spare;
+        ha_host_add_spare(s->arena, host, &spare);
     }
 }
 

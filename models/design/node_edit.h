@@ -131,4 +131,8 @@ int ha_usual_pods(const struct ha_provider *provider, const struct ha_yaml *obje
 int64_t ha_provider_allocatable(const struct ha_provider *provider,
                                 const char *resource, int64_t amount, int64_t pods);
 
+/* Appends a spare to a list that is empty, or that this function has filled. */
+void ha_host_add_spare(struct sim_arena *arena, struct ha_host *host,
+                       const struct ha_host_node *node);
+
 #endif
