@@ -197,3 +197,10 @@ struct cli_column cli_column_of(const struct cli_block *block, uint32_t column)
     return column < CLI_STYLED_COLUMNS ? block->column[column]
                                        : (struct cli_column){.least = 0};
 }
+
+void cli_line_if_any(struct cli_document *doc, const char *text)
+{
+    if (text != NULL) {
+        cli_line(doc, "%s", text);
+    }
+}

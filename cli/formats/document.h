@@ -161,6 +161,8 @@ void cli_add_command(struct cli_document *doc, const char *words);
 struct cli_span *cli_cell(struct cli_document *doc, const char *fmt, ...) CLI_PRINTF;
 /* Adds a line to the last cell. */
 struct cli_span *cli_line(struct cli_document *doc, const char *fmt, ...) CLI_PRINTF;
+/* Adds the text as a line, unless it is NULL. */
+void cli_line_if_any(struct cli_document *doc, const char *text);
 /* Adds text to the last line. */
 struct cli_span *cli_add(struct cli_document *doc, const char *fmt, ...) CLI_PRINTF;
 

@@ -98,13 +98,6 @@ static const char *autoscaler_words(struct cli_document *doc,
                           l->n_added, cli_plural(l->n_added), ha_about(l->last_s, 2).s);
 }
 
-static void add_line(struct cli_document *doc, const char *text)
-{
-    if (text != NULL) {
-        cli_line(doc, "%s", text);
-    }
-}
-
 void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
                         const struct ha_reserves *r)
 {
@@ -116,8 +109,8 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
                                f->pending_short_of));
     }
     if (r->fits) {
-        add_line(doc, loss_words(doc, f, l));
-        add_line(doc, autoscaler_words(doc, l));
+        cli_line_if_any(doc, loss_words(doc, f, l));
+        cli_line_if_any(doc, autoscaler_words(doc, l));
     }
 }
 
@@ -131,13 +124,13 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
     if (size != NULL) {
         cli_line(doc, "That assumes %s.", size);
     }
-    add_line(doc, ha_down_words(&doc->arena, f));
+    cli_line_if_any(doc, ha_down_words(&doc->arena, f));
     cli_add_worst_loss(doc, f, r);
     if (!r->fits) {
         return;
     }
-    add_line(doc, ha_control_loss_words(&doc->arena, &r->standing));
-    add_line(doc, ha_stuck_words(&doc->arena, f, r));
+    cli_line_if_any(doc, ha_control_loss_words(&doc->arena, &r->standing));
+    cli_line_if_any(doc, ha_stuck_words(&doc->arena, f, r));
     if (r->standing.aim != HA_RESERVE_ZONE) {
         cli_line(doc, "All nodes are in one zone, so only node failures are judged.");
     }

@@ -87,13 +87,6 @@ static const char *state_words(struct cli_document *doc, const struct ha_step *s
     return cli_why_not_words(doc, step);
 }
 
-static void add_line(struct cli_document *doc, const char *text)
-{
-    if (text != NULL) {
-        cli_line(doc, "%s", text);
-    }
-}
-
 /* The place of the finding names the file, so the two lines that begin a diff are left
  * out, unless it changes several files. */
 static void add_diff(struct cli_document *doc, const struct ha_decision *d,
@@ -128,13 +121,13 @@ static void add_step(struct cli_document *doc, const struct cli_details *details
         for (uint32_t i = 1; i < step->n_parts; i++) {
             cli_line(doc, "%s", step->part[i]->finding->why);
         }
-        add_line(doc, state);
+        cli_line_if_any(doc, state);
     } else {
         cli_item(doc, "%s",
                  state != NULL ? state : ha_capital(&doc->arena, step->name));
     }
-    add_line(doc, ha_join(&doc->arena, gain_words(doc, details, step),
-                          cost_words(doc, step)));
+    cli_line_if_any(doc, ha_join(&doc->arena, gain_words(doc, details, step),
+                                 cost_words(doc, step)));
     if (details->report != NULL && step->state != HA_STEP_HARMFUL) {
         add_diff(doc, d, step);
     }

@@ -97,9 +97,7 @@ static void add_try(struct cli_document *doc, const struct ha_place *p,
                 pod_name(p, attempt->preemption.victim[i]))
             ->starts_line = i == 0;
     }
-    if (try->message != NULL) {
-        cli_line(doc, "%s", try->message);
-    }
+    cli_line_if_any(doc, try->message);
     cli_table(doc, "NODE", "ZONE", "RESULT", "PLUGIN", "WHY");
     for (uint32_t i = 0; try->is_kept && i < p->tenant.objects.n_nodes; i++) {
         add_node_row(doc, p, try, i);

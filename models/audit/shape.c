@@ -65,7 +65,7 @@ static void add_hash(struct hasher *h, uint64_t hash)
 
 static void add_text(struct hasher *h, const char *text)
 {
-    add_hash(h, text != NULL ? ha_fingerprint_bytes(text, strlen(text)) : 0);
+    add_hash(h, text != NULL ? ha_fingerprint_text(text) : 0);
 }
 
 static void add_name(struct hasher *h, const char *name)

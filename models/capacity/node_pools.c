@@ -28,7 +28,7 @@ static uint64_t kind_of(const struct ha_host_node *node)
 {
     const struct ha_yaml *taints = ha_yaml_at(node->object, "spec.taints");
     const char *selection = ha_node_label(node->object, HA_SELECTION_LABEL);
-    uint64_t kind = ha_fingerprint_bytes(selection, strlen(selection));
+    uint64_t kind = ha_fingerprint_text(selection);
 
     for (uint32_t i = 0; i < ha_yaml_count(taints); i++) {
         const char *key = ha_yaml_text_at(taints->item[i], "key");

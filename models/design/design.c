@@ -30,9 +30,3 @@ void ha_design_release(struct ha_design *design)
     memset(design, 0, sizeof(*design));
     sim_arena_init(&design->arena);
 }
-
-const char *ha_kube_rack(const struct ha_yaml *node)
-{
-    return ha_yaml_text(ha_yaml_get(ha_yaml_at(node, "metadata.labels"), HA_RACK_LABEL),
-                        "");
-}

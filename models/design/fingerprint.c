@@ -396,3 +396,8 @@ uint64_t ha_fingerprint_bytes(const void *bytes, size_t n)
 {
     return hash_bytes(HASH_START, bytes, n);
 }
+
+uint64_t ha_fingerprint_text(const char *text)
+{
+    return ha_fingerprint_bytes(text, strlen(text));
+}

@@ -24,6 +24,9 @@ uint64_t ha_fingerprint_numbers(uint64_t fingerprint, uint32_t n, const double *
 /* The fingerprint of n bytes. */
 uint64_t ha_fingerprint_bytes(const void *bytes, size_t n);
 
+/* The fingerprint of a text, without its final zero. */
+uint64_t ha_fingerprint_text(const char *text);
+
 /* Of the priorities, the bound volumes, and the budgets beside a vCluster; 0 if the
  * input has none. */
 uint64_t ha_fingerprint_existing(const struct ha_design *design);

@@ -25,6 +25,7 @@
 #include <string.h>
 
 #include "models/design/fields.h"
+#include "models/design/host_shaper.h"
 #include "models/design/node_edit.h"
 #include "models/text/suggest.h"
 #include "models/text/yaml.h"

@@ -471,3 +471,17 @@ void ha_shaper_close(struct ha_shaper *s)
     sim_free(s->row);
     sim_free(s->group);
 }
+
+/* The list doubles at each power of two. Room for the most nodes would be wasteful,
+ * because a comparison keeps dozens of hosts. */
+void ha_host_add_spare(struct sim_arena *arena, struct ha_host *host,
+                       const struct ha_host_node *node)
+{
+    const size_t n = host->n_spares;
+
+    if ((n & (n - 1)) == 0) {
+        void *longer = sim_arena_calloc(arena, 2 * n + 1, sizeof(*node));
+        host->spare = memcpy(longer, host->spare, n * sizeof(*node));
+    }
+    host->spare[host->n_spares++] = *node;
+}

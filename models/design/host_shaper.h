@@ -69,4 +69,8 @@ void ha_shaper_changed(struct ha_shaper *s, const struct ha_node_row *row);
 /* Replaces the machine of a row by one of another size. Its Pods need a node again. */
 void ha_shaper_resized(struct ha_shaper *s, struct ha_node_row *row);
 
+/* Appends a spare to a list that is empty, or that this function has filled. */
+void ha_host_add_spare(struct sim_arena *arena, struct ha_host *host,
+                       const struct ha_host_node *node);
+
 #endif

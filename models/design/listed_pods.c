@@ -43,8 +43,7 @@ struct lister {
 
 static uint64_t id_of(const char *space, const char *name)
 {
-    return 31 * ha_fingerprint_bytes(space, strlen(space)) +
-           ha_fingerprint_bytes(name, strlen(name));
+    return 31 * ha_fingerprint_text(space) + ha_fingerprint_text(name);
 }
 
 uint64_t ha_pod_id(const struct ha_yaml *pod)

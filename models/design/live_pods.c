@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "models/design/node_edit.h"
 #include "models/text/shown_values.h"
 
 static uint32_t n_entries(const struct ha_yaml *map)
@@ -56,21 +57,16 @@ bool ha_pod_stays_on_node(const struct ha_yaml *pod)
     return ha_owner_keeps_node(ha_yaml_text_at(ha_owner_of(pod), "kind"));
 }
 
-static const char *label_of(const struct ha_yaml *pod, const char *key)
-{
-    return ha_yaml_text(ha_yaml_get(ha_yaml_at(pod, "metadata.labels"), key), "");
-}
-
 const char *ha_pod_release(const struct ha_yaml *pod)
 {
-    const char *app = label_of(pod, "app");
-    const char *dns = label_of(pod, "k8s-app");
+    const char *app = ha_node_label(pod, "app");
+    const char *dns = ha_node_label(pod, "k8s-app");
 
     if (strcmp(app, "vcluster") == 0 || strcmp(app, "vcluster-etcd") == 0) {
-        return label_of(pod, "release");
+        return ha_node_label(pod, "release");
     }
     return strcmp(dns, "vcluster-kube-dns") == 0 || strcmp(dns, "kube-dns") == 0
-               ? label_of(pod, "vcluster.loft.sh/managed-by")
+               ? ha_node_label(pod, "vcluster.loft.sh/managed-by")
                : "";
 }
 
@@ -80,7 +76,8 @@ const char *ha_pod_tenant(struct sim_arena *arena, const struct ha_yaml *pod,
     const char *release = ha_pod_release(pod);
 
     *is_workload = *release == '\0';
-    release = *is_workload ? label_of(pod, "vcluster.loft.sh/managed-by") : release;
+    release =
+        *is_workload ? ha_node_label(pod, "vcluster.loft.sh/managed-by") : release;
     return *release == '\0'
                ? ""
                : sim_arena_printf(arena, "%s/%s",
@@ -95,7 +92,7 @@ struct ha_intern ha_pod_tenants(struct sim_arena *arena, const struct ha_yaml *p
     for (uint32_t i = 0; i < pods->n; i++) {
         const struct ha_yaml *pod = pods->item[i];
 
-        if (strcmp(label_of(pod, "app"), "vcluster") == 0) {
+        if (strcmp(ha_node_label(pod, "app"), "vcluster") == 0) {
             (void)ha_intern_text(
                 &seen, sim_arena_printf(arena, "%s/%s",
                                         ha_yaml_text_at(pod, "metadata.namespace"),

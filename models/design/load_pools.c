@@ -60,8 +60,8 @@ static uint64_t traits_of(struct sim_arena *arena, const struct ha_host_node *no
         if ((naming == NULL || strcmp(label->key, naming) != 0) &&
             strcmp(key, "kubernetes.io/hostname") != 0 &&
             !ha_is_among(strsep(&key, "/"), SYSTEM_PREFIXES)) {
-            traits += ha_fingerprint_bytes(label->key, strlen(label->key)) ^
-                      ha_fingerprint_tree(label->value);
+            traits +=
+                ha_fingerprint_text(label->key) ^ ha_fingerprint_tree(label->value);
         }
     }
     return traits;

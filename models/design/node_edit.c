@@ -58,6 +58,11 @@ const char *ha_node_label(const struct ha_yaml *object, const char *key)
     return ha_yaml_text(ha_yaml_get(ha_yaml_at(object, "metadata.labels"), key), "");
 }
 
+const char *ha_kube_rack(const struct ha_yaml *node)
+{
+    return ha_node_label(node, HA_RACK_LABEL);
+}
+
 const char *ha_node_type(const struct ha_yaml *object)
 {
     const char *type = ha_node_label(object, HA_TYPE_LABEL);
@@ -584,18 +589,4 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
         set_size(arena, node, provider, type);
     }
     return is_new;
-}
-
-/* The list doubles at each power of two. Room for the most nodes would be wasteful,
- * because a comparison keeps dozens of hosts. */
-void ha_host_add_spare(struct sim_arena *arena, struct ha_host *host,
-                       const struct ha_host_node *node)
-{
-    const size_t n = host->n_spares;
-
-    if ((n & (n - 1)) == 0) {
-        void *longer = sim_arena_calloc(arena, 2 * n + 1, sizeof(*node));
-        host->spare = memcpy(longer, host->spare, n * sizeof(*node));
-    }
-    host->spare[host->n_spares++] = *node;
 }

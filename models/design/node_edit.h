@@ -9,7 +9,7 @@
 
 #define HA_SPOT_PRICE 0.35 /* part of the price on demand (providers.def) */
 
-/* The value of a label of a v1 Node, or "". */
+/* The value of a label of a v1 Node or any other object, or "". */
 const char *ha_node_label(const struct ha_yaml *object, const char *key);
 
 /* nines gives this label to the nodes that selectors tell apart from the main pool. The
@@ -130,9 +130,5 @@ int ha_usual_pods(const struct ha_provider *provider, const struct ha_yaml *obje
  * limit. */
 int64_t ha_provider_allocatable(const struct ha_provider *provider,
                                 const char *resource, int64_t amount, int64_t pods);
-
-/* Appends a spare to a list that is empty, or that this function has filled. */
-void ha_host_add_spare(struct sim_arena *arena, struct ha_host *host,
-                       const struct ha_host_node *node);
 
 #endif

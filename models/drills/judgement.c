@@ -16,7 +16,6 @@
 #include "models/drills/judgement.h"
 
 #include <pthread.h>
-#include <string.h>
 
 #include "models/design/fingerprint.h"
 #include "models/design/guess_words.h"
@@ -291,7 +290,7 @@ static bool has_unread(const struct ha_design_request *request)
     uint64_t files = 0;
 
     for (uint32_t i = 0; i < request->n_files; i++) {
-        files += ha_fingerprint_bytes(request->file[i], strlen(request->file[i]));
+        files += ha_fingerprint_text(request->file[i]);
     }
     pthread_mutex_lock(&lock);
     if (files != last_files) {

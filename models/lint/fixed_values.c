@@ -30,7 +30,7 @@
 
 static uint64_t hash_with(uint64_t above, const char *text)
 {
-    const uint64_t both[] = {above, ha_fingerprint_bytes(text, strlen(text))};
+    const uint64_t both[] = {above, ha_fingerprint_text(text)};
 
     return ha_fingerprint_bytes(both, sizeof(both));
 }

@@ -249,7 +249,7 @@ static uint64_t add_field(uint64_t sum, const struct column *column, const void 
     case TEXT:
         break;
     }
-    return add_number(sum ^ ha_fingerprint_bytes(field, strlen(field)), 0);
+    return add_number(sum ^ ha_fingerprint_text(field), 0);
 }
 
 /* What the column `state` holds for this row. */

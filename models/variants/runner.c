@@ -233,7 +233,7 @@ static uint64_t service_key_of(const struct work *w)
     return name == NULL || (design->n_services > 0 &&
                             strcmp(name, design->service[0].name) == 0)
                ? 0
-               : ha_fingerprint_bytes(name, strlen(name));
+               : ha_fingerprint_text(name);
 }
 
 /* A hash of everything that decides the answer, except the program. It needs no model,

@@ -75,11 +75,6 @@ static bool path_begins(struct step at, const char *prefix)
     return strncmp(at.path, prefix, strlen(prefix)) == 0;
 }
 
-static uint64_t hash_of(const char *text)
-{
-    return ha_fingerprint_bytes(text, strlen(text));
-}
-
 /* Returns a scalar as it stands in the file; "" for any other node. */
 static const char *text_of(const struct ha_yaml *node)
 {
@@ -177,8 +172,9 @@ static void compare_texts(struct walk *w, struct step at, const char *a, const c
     if (w->arena == NULL) {
         return;
     }
-    w->hash += hash_of(sim_arena_printf(w->arena, "%s %s=%s", w->key, at.path,
-                                        strcmp(w->kind, "Secret") == 0 ? "" : b));
+    w->hash +=
+        ha_fingerprint_text(sim_arena_printf(w->arena, "%s %s=%s", w->key, at.path,
+                                             strcmp(w->kind, "Secret") == 0 ? "" : b));
     const bool is_linked = b[0] == '\0' || ha_is_among(at.key, LINK_VALUES) ||
                            (strcmp(at.key, "weight") == 0 && strcmp(b, "0") != 0);
 
@@ -411,7 +407,8 @@ ha_changed_objects_find(struct sim_arena *arena, const struct ha_design_request 
             add_file(&all, side, request[side]->file[i], request[side]->n_files);
         }
         for (uint32_t i = 0; i < request[side]->n_sets; i++) {
-            found.hash += (side == 0 ? UINT64_MAX : 1) * hash_of(request[side]->set[i]);
+            found.hash += (side == 0 ? UINT64_MAX : 1) *
+                          ha_fingerprint_text(request[side]->set[i]);
         }
     }
     found.item = sim_arena_calloc(arena, all.keys.n + 1, sizeof(*found.item));

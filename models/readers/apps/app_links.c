@@ -73,11 +73,6 @@ static const struct ha_yaml *find(const struct ha_app *app, const char *space,
 
 /* ---- the list ---- */
 
-static uint64_t hash_of(const char *text)
-{
-    return ha_fingerprint_bytes(text, strlen(text));
-}
-
 void ha_app_add_link(struct ha_app *app, struct ha_app_link link, const char *source,
                      const char *target, const char *fault)
 {
@@ -93,10 +88,11 @@ void ha_app_add_link(struct ha_app *app, struct ha_app_link link, const char *so
         all->item = all->n > 0 ? memcpy(more, all->item, all->n * sizeof(link)) : more;
     }
     /* Without a name, the target is a part of the source. */
-    link.source = hash_of(TEXT("%d %s %s", link.kind, own, source));
-    link.target = hash_of(link.name != NULL ? TEXT("%d %s/%s %s", link.kind, link.space,
-                                                   link.name, target)
-                                            : TEXT("%d %s %s", link.kind, own, target));
+    link.source = ha_fingerprint_text(TEXT("%d %s %s", link.kind, own, source));
+    link.target = ha_fingerprint_text(
+        link.name != NULL
+            ? TEXT("%d %s/%s %s", link.kind, link.space, link.name, target)
+            : TEXT("%d %s %s", link.kind, own, target));
     if (link.end > HA_LINK_OUTSIDE) {
         link.words = TEXT("the %.40s %.60s %s", kind, ha_app_name(link.from), fault);
     }

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "models/text/printable.h"
+#include "models/design/node_edit.h"
 #include "models/design/stop_hook.h"
 #include "models/design/traffic_path.h"
 #include "models/readers/apps/app_parts.h"
@@ -285,9 +286,7 @@ static bool has_gate(const struct way *way, const struct ha_app_part *part,
     return id == HA_PATH_NEG ||
            ha_yaml_count(
                ha_yaml_at(part->object, "spec.template.spec.readinessGates")) > 0 ||
-           strcmp(ha_yaml_text(ha_yaml_get(ha_yaml_at(space, "metadata.labels"),
-                                           "elbv2.k8s.aws/pod-readiness-gate-inject"),
-                               ""),
+           strcmp(ha_node_label(space, "elbv2.k8s.aws/pod-readiness-gate-inject"),
                   "enabled") == 0;
 }
 
