@@ -15,6 +15,7 @@
 #include "models/readers/regions_input.h"
 #include "models/readers/unread_cluster.h"
 #include "models/text/printable.h"
+#include "models/text/short_list.h"
 
 #define TEXT(...)  sim_arena_printf(&a->arena, __VA_ARGS__)
 #define COPY(text) sim_arena_strdup(&a->arena, text)
@@ -310,12 +311,7 @@ static struct ha_audit_row *add_row(struct ha_audit *a, const char *name,
     if (is_wanted &&
         (a->wishes.space == NULL || object == NULL ||
          strcmp(a->wishes.space, space[0] != '\0' ? space : "default") == 0)) {
-        if ((a->n_rows & (a->n_rows - 1)) == 0) { /* a power of two, or 0 */
-            void *more = sim_arena_calloc(&a->arena, 2 * a->n_rows + 1, sizeof(void *));
-
-            a->row =
-                a->n_rows > 0 ? memcpy(more, a->row, a->n_rows * sizeof(void *)) : more;
-        }
+        a->row = ha_with_room(&a->arena, a->row, a->n_rows, sizeof(void *));
         a->row[a->n_rows++] = row;
     }
     return row;

@@ -32,6 +32,7 @@
 #include "models/design/fingerprint.h"
 #include "models/design/load_pools.h"
 #include "models/design/node_edit.h"
+#include "models/text/short_list.h"
 #include "sim/check.h"
 #include "sim/memory.h"
 
@@ -477,11 +478,6 @@ void ha_shaper_close(struct ha_shaper *s)
 void ha_host_add_spare(struct sim_arena *arena, struct ha_host *host,
                        const struct ha_host_node *node)
 {
-    const size_t n = host->n_spares;
-
-    if ((n & (n - 1)) == 0) {
-        void *longer = sim_arena_calloc(arena, 2 * n + 1, sizeof(*node));
-        host->spare = memcpy(longer, host->spare, n * sizeof(*node));
-    }
+    host->spare = ha_with_room(arena, host->spare, host->n_spares, sizeof(*node));
     host->spare[host->n_spares++] = *node;
 }

@@ -14,6 +14,7 @@
 #include "models/design/fingerprint.h"
 #include "models/design/host.h"
 #include "models/design/selector.h"
+#include "models/text/short_list.h"
 
 #define REQUIRED "requiredDuringSchedulingIgnoredDuringExecution"
 
@@ -367,15 +368,7 @@ const bool *ha_matcher_nodes(struct ha_matcher *m, const struct ha_yaml *spec)
     if (at < n_known) {
         return m->may[at];
     }
-    if ((at & (at - 1)) == 0) { /* 0 or a power of two */
-        const bool **more =
-            sim_arena_calloc(m->rules.arena, 2 * (size_t)at + 1, sizeof(*more));
-
-        for (uint32_t i = 0; i < at; i++) {
-            more[i] = m->may[i];
-        }
-        m->may = more;
-    }
+    m->may = ha_with_room(m->rules.arena, m->may, at, sizeof(*m->may));
     m->may[at] = ha_spec_nodes(m->rules.arena, spec, m->host);
     return m->may[at];
 }

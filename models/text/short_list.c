@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The memory grows with the square of a list's length, so long lists need intern.h or
- * an array with a capacity. */
+ * ha_with_room. */
 #include "models/text/short_list.h"
 
 #include <string.h>
@@ -15,6 +15,16 @@ void *ha_appended(struct sim_arena *arena, const void *list, uint32_t n,
     }
     memcpy(longer + n * size, item, size);
     return longer;
+}
+
+void *ha_with_room(struct sim_arena *arena, void *list, size_t n, size_t size)
+{
+    if ((n & (n - 1)) != 0) {
+        return list;
+    }
+    void *longer = sim_arena_calloc(arena, 2 * n + 1, size);
+
+    return n > 0 ? memcpy(longer, list, n * size) : longer;
 }
 
 void ha_add_name(struct sim_arena *arena, const char ***list, uint32_t *n,

@@ -12,6 +12,10 @@
 void *ha_appended(struct sim_arena *arena, const void *list, uint32_t n,
                   const void *item, size_t size);
 
+/* Makes room for one more item in a list that may be long, and returns the list. It
+ * moves if n is 0 or a power of two, so only this function may have allocated it. */
+void *ha_with_room(struct sim_arena *arena, void *list, size_t n, size_t size);
+
 /* Adds a name to a list of *n names, unless the list has it already. */
 void ha_add_name(struct sim_arena *arena, const char ***list, uint32_t *n,
                  const char *name);

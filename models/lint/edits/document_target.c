@@ -5,6 +5,7 @@
 
 #include "models/design/object_keys.h"
 #include "models/text/set_path.h"
+#include "models/text/short_list.h"
 #include "models/text/source_line.h"
 
 #define CONTROL_PLANE "ControlPlane"
@@ -45,12 +46,7 @@ static void add(struct ha_documents *all, const struct ha_yaml *object,
     target.object = object;
     target.place = object->place;
     target.is_dump = is_live(object);
-    if ((all->n & (all->n - 1)) == 0) { /* the array is full */
-        void *more = sim_arena_calloc(all->arena, 2 * all->n + 1, sizeof(target));
-
-        all->target =
-            all->n > 0 ? memcpy(more, all->target, all->n * sizeof(target)) : more;
-    }
+    all->target = ha_with_room(all->arena, all->target, all->n, sizeof(target));
     all->target[all->n++] = target;
 }
 

@@ -28,6 +28,7 @@
 #include "models/readers/apps/app_keys.h"
 #include "models/readers/apps/operators.h"
 #include "models/text/number_text.h"
+#include "models/text/short_list.h"
 
 #define TEXT(...)    sim_arena_printf(app->in.arena, __VA_ARGS__)
 #define MOST_ALIASES 4 /* in a chain */
@@ -81,12 +82,7 @@ void ha_app_add_link(struct ha_app *app, struct ha_app_link link, const char *so
     const char *own =
         TEXT("%s/%s/%s", kind, ha_app_space(link.from), ha_app_name(link.from));
 
-    if ((all->n & (all->n - 1)) == 0) { /* a power of two, or 0 */
-        void *more =
-            sim_arena_calloc(app->in.arena, 2 * (size_t)all->n + 1, sizeof(link));
-
-        all->item = all->n > 0 ? memcpy(more, all->item, all->n * sizeof(link)) : more;
-    }
+    all->item = ha_with_room(app->in.arena, all->item, all->n, sizeof(link));
     /* Without a name, the target is a part of the source. */
     link.source = ha_fingerprint_text(TEXT("%d %s %s", link.kind, own, source));
     link.target = ha_fingerprint_text(

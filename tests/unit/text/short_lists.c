@@ -33,3 +33,24 @@ Test(short_lists, a_name_is_listed_once)
     cr_expect_str_eq(list[1], "db");
     sim_arena_clear(&arena);
 }
+
+Test(short_lists, a_long_list_keeps_its_items_and_moves_only_when_it_doubles)
+{
+    struct sim_arena own;
+    uint32_t *list = NULL;
+    uint32_t n_moves = 0;
+
+    sim_arena_init(&own);
+    for (uint32_t n = 0; n < 1000; n++) {
+        const uint32_t *before = list;
+
+        list = ha_with_room(&own, list, n, sizeof(*list));
+        list[n] = n;
+        n_moves += list != before;
+    }
+    for (uint32_t i = 0; i < 1000; i++) {
+        cr_assert_eq(list[i], i);
+    }
+    cr_assert_eq(n_moves, 11); /* at 0, 1, 2, 4, and so on to 512 */
+    sim_arena_clear(&own);
+}
