@@ -31,7 +31,7 @@ static const struct cli_usage usage = {
                 "  kubectl get nodes -o yaml | nines run vcluster.yaml -f -\n"
                 "  nines run system.yaml --method exact",
     .after = "Exit codes: 0 done, or SLO met; 1 could not finish; 2 wrong usage or "
-             "design;\n3 a requirement missed; 4 SLO undecided; 130 interrupted.",
+             "design;\n3 a requirement missed; 4 undecided; 130 interrupted.",
 };
 
 struct asked {

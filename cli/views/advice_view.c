@@ -102,7 +102,8 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_decision 
                   unseen->line, unseen->message)
             ->role = CLI_BAD;
     }
-    if (!wishes->has_survive || wishes->survive.loss == HA_SURVIVES_NONE) {
+    if (!wishes->has_survive || wishes->survive.loss == HA_SURVIVES_NONE ||
+        d->is_interrupted) {
         return;
     }
     const struct ha_advice_row *start = judged_row(d);

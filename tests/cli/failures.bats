@@ -86,6 +86,14 @@ interrupt() {
     done
 }
 
+@test "an interrupted run gives no verdict on drills that it has not played" {
+    interrupt TERM run configs/designs/guide-corrected.yaml --survive node --years 1e6 \
+        --method crude -j 1
+    expect_code 130
+    out_has "Partial result: interrupted"
+    refute grep "Requirement to tolerate" <<<"$out"
+}
+
 @test "Ctrl-C in a comparison and in JSON" {
     set -m
     interrupt INT compare $rare $crew --years 1e9 --method crude -j 1 -o json

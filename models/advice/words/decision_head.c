@@ -109,7 +109,8 @@ static struct requirements requirements_of(struct sim_arena *arena,
     if (d->slo.is_asked) {
         all.of[all.n++] = slo_of(arena, d, r);
     }
-    if (d->demand.survive.loss > HA_SURVIVES_NONE) {
+    /* A drill that a signal has stopped counts as failed, which proves nothing. */
+    if (d->demand.survive.loss > HA_SURVIVES_NONE && !d->is_interrupted) {
         const char *failure = ha_tolerance_words(d->demand.survive);
 
         all.of[all.n++] =
