@@ -83,8 +83,9 @@ def main():
         ("memory, against the release", max(c.mb for c in own) / max(c.mb for c in old), 1.1),
     ]
     for title, words in ORDINARY.items():
-        now, then = compare(release, title, ["compare", *words.split(), "--replicas", "3,5,7"])
-        rows.append((f"{title}, against the release", now.cpu_s / then.cpu_s, LIMIT))
+        command = ["compare", *words.split(), "--replicas", "3,5,7"]
+        now, then = zip(*(compare(release, title, command) for _ in range(TURNS)))
+        rows.append((f"{title}, against the release", median_s(now) / median_s(then), LIMIT))
     for host, cost in zip(HOSTS, textbooks):
         rows.append((f"{host}, against the demo", cost.cpu_s / demo.cpu_s, 3))
     rows.append(("the demo's memory in MB", demo.mb, 100))
