@@ -31,6 +31,8 @@
 #define HISTORIES 12000
 #define MOST_Z    3.3
 #define MOST_BIAS 0.005
+#define CLOSE_Z   2.0 /* standard errors between a close call and MOST_BIAS */
+#define CLOSER    4   /* times as many seeds judge a close call */
 #define PRECISION 0.05
 #define MAX_SETS  8
 #define D         "configs/designs/"
@@ -150,6 +152,23 @@ static struct soak_reference recorded(const char *label)
     return plain;
 }
 
+/* Plays the seeds, and returns their number. A hundred seeds measure the bias from
+ * stopping to about 0.1 %, so chance decides near MOST_BIAS. Such a close call, on
+ * either side of the limit, keeps its seeds and gets further ones. */
+static uint64_t play_enough(struct soak_series *series, uint64_t seeds)
+{
+    soak_play(series, seeds);
+
+    const struct soak_bias stop = soak_stopping_bias(series, seeds);
+    const bool is_close = fabs(fabs(stop.value) - MOST_BIAS) < CLOSE_Z * stop.se;
+
+    if (!is_close || CLOSER * seeds > SOAK_MAX_RUNS) {
+        return seeds;
+    }
+    soak_play_more(series, seeds, CLOSER * seeds);
+    return CLOSER * seeds;
+}
+
 /* Runs the series on the design of the row, and prints a line of the table. */
 static bool report(const struct row *row, struct soak_series *series, uint64_t seeds)
 {
@@ -162,7 +181,7 @@ static bool report(const struct row *row, struct soak_series *series, uint64_t s
         return false;
     }
     series->model = target.model;
-    soak_play(series, seeds);
+    seeds = play_enough(series, seeds);
     const double mean = soak_measure(series, seeds, 0.0).mean;
     const struct soak_coverage c = soak_measure(series, seeds, mean);
     const double se = hypot(c.se, plain.se);
@@ -172,11 +191,11 @@ static bool report(const struct row *row, struct soak_series *series, uint64_t s
     const struct soak_verdict verdict = soak_judge(c.n_covered, seeds, !is_near);
 
     printf("| %s | %.4e | %+.2f %% ± %.2f %% | %+.2f %% ± %.2f %% | "
-           "%llu | %.1f %% | %.2f s | %.2f s | %s |\n",
+           "%llu of %llu | %.1f %% | %.2f s | %.2f s | %s |\n",
            row->label, plain.value, 100.0 * (mean / plain.value - 1.0),
            100.0 * se / mean, 100.0 * stop.value, 100.0 * stop.se,
-           (unsigned long long)c.n_covered, 100.0 * c.half_width, c.cpu_s, c.most_cpu_s,
-           verdict.text);
+           (unsigned long long)c.n_covered, (unsigned long long)seeds,
+           100.0 * c.half_width, c.cpu_s, c.most_cpu_s, verdict.text);
     ha_target_release(&target);
     return verdict.passes;
 }
@@ -198,7 +217,8 @@ bool soak_designs(uint64_t seeds)
         "difference. Accepted within %.1f standard errors.\n"
         "- Stopping: the bias from stopping as soon as the interval is narrow. It is "
         "the mean of all seeds, against their mean weighted by simulated years. "
-        "Accepted within %.1f %%, or %.1f standard errors.\n"
+        "Accepted within %.1f %%, or %.1f standard errors. A row that is close to "
+        "that percentage, on either side, gets further seeds.\n"
         "- Covering: intervals that contain the mean of all seeds. ",
         (unsigned long long)seeds, HISTORIES, SOAK_REFERENCE_YEARS, MOST_Z,
         100.0 * MOST_BIAS, MOST_Z);

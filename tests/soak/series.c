@@ -54,8 +54,8 @@ static bool never(void *context)
     return false;
 }
 
-void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
-                       void *context, uint64_t n)
+static void play_range(void (*play)(void *, unsigned, uint64_t, unsigned),
+                       void *context, uint64_t first, uint64_t end)
 {
     const char *asked = getenv("JOBS");
     const long cores =
@@ -63,12 +63,23 @@ void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
     const unsigned jobs = cores > 1 ? (unsigned)cores : 1;
     const struct sim_work work = {context, play, NULL, never, sim_threads_places(jobs)};
 
-    sim_threads_run(&work, jobs, 0, n);
+    sim_threads_run(&work, jobs, first, end);
+}
+
+void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
+                       void *context, uint64_t n)
+{
+    play_range(play, context, 0, n);
 }
 
 void soak_play(struct soak_series *series, uint64_t n)
 {
     soak_on_all_cores(play_one, series, n);
+}
+
+void soak_play_more(struct soak_series *series, uint64_t n_played, uint64_t n)
+{
+    play_range(play_one, series, n_played, n);
 }
 
 bool soak_covers(const struct soak_outcome *outcome, double truth)

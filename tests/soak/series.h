@@ -40,6 +40,9 @@ void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
 /* Runs n seeds of the series, in order. */
 void soak_play(struct soak_series *series, uint64_t n);
 
+/* Continues a series of n_played seeds, until it has n. */
+void soak_play_more(struct soak_series *series, uint64_t n_played, uint64_t n);
+
 /* Does the interval contain the true value? */
 bool soak_covers(const struct soak_outcome *outcome, double truth);
 
