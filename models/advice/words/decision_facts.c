@@ -64,9 +64,7 @@ static void add_migrations(struct list *f, const struct ha_decision *d)
             ha_unhinted(ha_migration_between(f->arena, now, next)));
     }
     /* A store that needs a new cluster leaves nothing to do on the running one. */
-    if (now->has_control_plane && then->has_control_plane &&
-        now->vcluster.store != then->vcluster.store &&
-        ha_store_conversion(now, then->vcluster.store) == NULL) {
+    if (ha_new_cluster_words(now, then) != NULL) {
         add(f, HA_LABEL_MIGRATION,
             ha_unhinted(ha_migration_between(f->arena, now, then)));
         return;

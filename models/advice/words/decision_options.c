@@ -5,8 +5,8 @@
  * One alternative is named: a design or a step that would meet a requirement, or
  * tolerate a further failure. A row needs no sentence for what the table shows of it.
  *
- * A step is given its purpose, and no gain. The rows show what all steps
- * gain together, and rounded parts would not add up to that. -v lists the parts.
+ * A step is given its purpose, and no gain. The rows show what all steps gain together,
+ * and rounded parts would not add up to that. -v lists the parts.
  */
 
 #include "models/advice/words/decision_words.h"
@@ -185,6 +185,15 @@ static bool stays_up(const struct ha_advice_row *row, enum ha_column_kind failur
     return ha_risk_is_none(failure == HA_COLUMN_ZONE ? &row->zone : &row->drain);
 }
 
+/* Returns what a running system needs for a change that it cannot simply take. */
+static const char *migration_words(const struct ha_design *from,
+                                   const struct ha_design *to)
+{
+    const char *anew = ha_new_cluster_words(from, to);
+
+    return anew != NULL ? anew : "It needs a migration.";
+}
+
 /* The cheapest design that also tolerates the failure, and gives up no other one. */
 static const char *sturdier_words(const struct ha_decision *d,
                                   const struct ha_summary *s,
@@ -211,7 +220,7 @@ static const char *sturdier_words(const struct ha_decision *d,
 
     return TEXT("%s%s would stay up if %s.%s", ha_short(best->name, 160).s,
                 money_words(d, own->row, best->row), failures[failure],
-                migrates ? " It needs a migration." : "");
+                migrates ? TEXT(" %s", migration_words(now, to)) : "");
 }
 
 /* A recommendation may be worse in one of the two columns, for example after --survive
@@ -232,8 +241,10 @@ static const char *saving_words(const struct ha_decision *d, const struct ha_sum
     const struct ha_advice_row *own = s->recommended->row;
     const struct ha_advice_row *other = d->aside.saving;
 
-    return TEXT("Choosing %s%s would give a downtime of %s/yr, but needs a migration.",
-                other->title, money_words(d, own, other), ha_downtime_figure(other).s);
+    return TEXT("Choosing %s%s would give a downtime of %s/yr. %s", other->title,
+                money_words(d, own, other), ha_downtime_figure(other).s,
+                migration_words(&s->current->row->finding.target->design,
+                                &other->finding.target->design));
 }
 
 /* Words the step that is left to the user. There must be one. */
@@ -241,7 +252,8 @@ static const char *step_words(const struct ha_decision *d, const struct ha_summa
 {
     const struct ha_step *step = first_option(d);
     const struct ha_design *to = step->to->lint.design;
-    const bool moves = to->vcluster.store != step->from->lint.design->vcluster.store;
+    const struct ha_design *from = step->from->lint.design;
+    const bool moves = to->vcluster.store != from->vcluster.store;
     const bool migrates =
         (d->is_search || moves) && ha_step_migration(d->arena, &d->path, step) != NULL;
     const bool adds_licence =
@@ -250,7 +262,7 @@ static const char *step_words(const struct ha_decision *d, const struct ha_summa
     return TEXT("%s%s.%s%s",
                 ha_capital(d->arena, ha_step_and_fix(d->arena, step, step->name)),
                 ha_step_effect(d, step, s->recommended->row->tolerates, NULL),
-                migrates ? " It needs a migration." : "",
+                migrates ? TEXT(" %s", migration_words(from, to)) : "",
                 adds_licence ? " It needs a licence." : "");
 }
 

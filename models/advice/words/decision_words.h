@@ -65,9 +65,9 @@ struct ha_hinted ha_option_words(const struct ha_decision *d,
 /* Returns true if a step is optional, and helps enough to get a bar on a slide. */
 bool ha_option_matters(const struct ha_decision *d, const struct ha_step *step);
 
-/* Returns the words that follow a step's name: its purpose and its price.
- * `before` is the largest failure that is tolerated without
- * the step. `purpose` is a clause for a step that has nothing else to show, or NULL. */
+/* Returns the words that follow a step's name: its purpose and its price. `before` is
+ * the largest failure that is tolerated without the step. `purpose` is a clause for a
+ * step that has nothing else to show, or NULL. */
 const char *ha_step_effect(const struct ha_decision *d, const struct ha_step *step,
                            enum ha_survives before, const char *purpose);
 
@@ -143,6 +143,11 @@ const char *ha_difference_words(struct sim_arena *arena, const struct ha_design 
 
 /* Fills the summary's caveats. */
 void ha_summary_add_details(const struct ha_decision *d, struct ha_summary *s);
+
+/* Returns a sentence if no running cluster can be migrated to the store of `to`.
+ * Otherwise it returns NULL. */
+const char *ha_new_cluster_words(const struct ha_design *from,
+                                 const struct ha_design *to);
 
 /* Returns the phrase that tells the JSON's reader why the winner was chosen. */
 const char *ha_choice_words(enum ha_choice_reason reason);

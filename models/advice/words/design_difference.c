@@ -14,6 +14,7 @@
 #include "models/design/node_edit.h"
 #include "models/design/outside.h"
 #include "models/design/sites.h"
+#include "models/lint/migration.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -169,4 +170,16 @@ const char *ha_difference_words(struct sim_arena *arena, const struct ha_design 
     }
     text = all.n > 0 ? TEXT("%s%s", text, end) : end;
     return *text != '\0' ? text : NULL;
+}
+
+const char *ha_new_cluster_words(const struct ha_design *from,
+                                 const struct ha_design *to)
+{
+    if (!from->has_control_plane || !to->has_control_plane ||
+        from->vcluster.store == to->vcluster.store ||
+        ha_store_conversion(from, to->vcluster.store) != NULL) {
+        return NULL;
+    }
+    return from->vcluster.has_syncer ? "The new store needs a new virtual cluster."
+                                     : "The new store needs a new cluster.";
 }

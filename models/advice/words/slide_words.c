@@ -13,7 +13,6 @@
 #include "models/analysis/cause_ranking.h"
 #include "models/capacity/capacity_words.h"
 #include "models/design/reading_words.h"
-#include "models/lint/migration.h"
 #include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
@@ -43,16 +42,9 @@ const char *ha_design_caveats(struct sim_arena *arena, const struct ha_decision 
     const struct ha_head head = ha_head_of(arena, d, HA_FOR_CHOICE);
     const struct ha_summary *s = d->summary;
     const struct ha_design *now = &s->current->row->finding.target->design;
-    const struct ha_store *store =
-        s->recommended->row->finding.target->design.vcluster.store;
-    const char *all = NULL;
+    const struct ha_design *then = &s->recommended->row->finding.target->design;
+    const char *all = s->current->is_current ? ha_new_cluster_words(now, then) : NULL;
     const char *flagged = NULL;
-
-    if (s->current->is_current && now->has_control_plane && store != NULL &&
-        store != now->vcluster.store && ha_store_conversion(now, store) == NULL) {
-        all = TEXT("The new store needs a new %scluster.",
-                   now->vcluster.has_syncer ? "virtual " : "");
-    }
 
     for (const struct ha_claim *c = head.claim; c < head.claim + head.n; c++) {
         all =

@@ -350,10 +350,19 @@ local_etcd() {
     says "keep the design; that does not meet the requirement"
 }
 
-@test "an Option that is a row names the migration of its store" {
+@test "an Option says that a store without a supported migration needs a new cluster" {
     file v.yaml <<<'controlPlane: {statefulSet: {highAvailability: {replicas: 1}}}'
     nines compare "$t/v.yaml" --nodes 4 --node-type m6i.xlarge --replicas 1,5 --slo 99 --years 20 --method crude
-    says "would stay up if a node fails. It needs a migration."
+    says "would stay up if a node fails. The new store needs a new virtual cluster."
+    nines run "$t/v.yaml" --slo 99 --precision 30%
+    says "to tolerate a zone outage"
+    says "The new store needs a new virtual cluster."
+    refute out_has "needs a migration"
+}
+
+@test "an Option says that K3s can migrate from SQLite to etcd" {
+    nines run --control-plane k3s --nodes 1 --zones 1 --slo 99 --precision 30%
+    says "It needs a migration."
 }
 
 @test "a quota and a selector come before the pods that need them" {
