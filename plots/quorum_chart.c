@@ -6,8 +6,8 @@
  * it and has no end.
  *
  * A loss may be a second between two drains, or hours in a zone outage. So each row
- * also has its main cause. A last row shows the outages that the
- * others leave out, because they take every size.
+ * also has its main cause. A last row shows the outages that the others leave out,
+ * because they stop a quorum of any size.
  */
 #include <math.h>
 #include <string.h>

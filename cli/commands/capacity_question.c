@@ -231,21 +231,18 @@ static int load_space(struct cli_capacity *q, struct sim_err *err)
 int cli_capacity_load(struct cli_capacity *q, struct sim_err *err)
 {
     const bool has_types = q->flags->sizes.n > 0;
+    const bool is_new = q->cluster != NULL && q->cluster->is_new;
 
-    q->answer.question =
-        (struct ha_capacity_question){has_types ? HA_ASK_CHEAPEST : HA_ASK_COUNTS,
-                                      has_types,
-                                      has_types,
-                                      q->flags->is_range,
-                                      &q->flags->sizes,
-                                      0,
-                                      sim_arena_calloc(q->arena, HA_MOST_DESIGNS + 1,
-                                                       sizeof(struct ha_fleet_variant)),
-                                      .new_type = NULL};
-    if (q->cluster != NULL && q->cluster->is_new) {
-        q->answer.question.new_type = q->cluster->type;
-        q->answer.question.assumes_zones = q->cluster->zones == NULL;
-    }
+    q->answer.question = (struct ha_capacity_question){
+        .ask = has_types ? HA_ASK_CHEAPEST : HA_ASK_COUNTS,
+        .varies_type = has_types,
+        .varies_workers = has_types,
+        .is_growing = q->flags->is_range,
+        .sizes = &q->flags->sizes,
+        .variant = sim_arena_calloc(q->arena, HA_MOST_DESIGNS + 1,
+                                    sizeof(struct ha_fleet_variant)),
+        .new_type = is_new ? q->cluster->type : NULL,
+        .assumes_zones = is_new && q->cluster->zones == NULL};
     if (q->vary.n > 0 || q->replicas != NULL) {
         return has_types
                    ? cli_refuse(

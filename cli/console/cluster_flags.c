@@ -334,7 +334,8 @@ static bool is_new_cluster(const struct cli_cluster *c, const struct cli_list *f
     const bool may_have_tenants = c->counts_tenants && c->type != NULL &&
                                   c->usage == NULL && !cli_plane_has_machines(c);
 
-    /* The files come last, because --max-time does not limit their reading yet. */
+    /* The files are read last, and only if needed: the clock of --max-time has not
+     * started here, so nothing would limit the time that a large file takes. */
     if (c->nodes != NULL ||
         !(c->requests != NULL ? c->counts_nodes : may_have_tenants) ||
         cli_file_of_nodes(files) != NULL) {

@@ -31,7 +31,8 @@
 /* Replacing all nodes is work, which a smaller saving than this does not repay. */
 #define CLEAR_SAVING 0.02
 
-#define ALIKE_FRAC 0.8 /* Types of one family differ by less, in what they reserve. */
+/* Above this ratio, two types differ only in what they reserve for the system. */
+#define ALIKE_FRAC 0.8
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -402,7 +403,6 @@ static void choose(struct ha_capacity_decision *d)
               (row->is_current || !empties_pool(row, d->chosen->c->pools))))) {
             d->chosen = row;
         }
-
         d->lacking = row->lacking != NULL ? row : d->lacking;
     }
     d->lacking = d->focus->lacking != NULL ? d->focus : d->lacking;
@@ -486,7 +486,7 @@ static void find_order(struct ha_capacity_decision *d, struct sim_arena *arena)
     d->planned = row;
     /* An answer that keeps today's row has its verdict, asked for or not. */
     d->passes &= row != own || own->lacking == NULL || own->lacking->spills;
-    /* Two zones may lack both room and a majority. Nodes still mend the first. */
+    /* Two zones may lack both capacity and a majority. An order gives the capacity. */
     if (d->is_new || row != own || is_short ||
         (own->schedule.period->is_order &&
          own->schedule.period->load->today.lack == HA_LACKS_ZONES)) {
@@ -523,7 +523,7 @@ static void fill_table(struct ha_capacity_decision *d, struct sim_arena *arena)
                (d->saving == NULL &&
                 (d->order != NULL || !d->row->c->today.is_assumed) &&
                 d->row->schedule.period->size.n != ha_capacity_advised(d->row->c)->n)) {
-        /* A count that no line leads to must not give the price and fullness. */
+        /* If no Order or Saving leads to the count, show the nodes that will run. */
         *t = ha_period_rows(arena, &d->row->schedule, true);
     } else {
         *t = ha_load_row(arena, d->row->c);

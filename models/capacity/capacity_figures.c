@@ -277,8 +277,8 @@ static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
     h.is_drawn = shows_verdict(&h, c, h.requested);
     h.n_states =
         h.is_drawn || shows_verdict(&h, c, h.requested + h.waiting) ? h.n_states : 0;
-    /* A slide does not argue from the part of an overload that fits, from another
-     * failure, or only from nodes that are to go. */
+    /* The chart would mislead if it showed only the part of an overload that fits, or
+     * another failure than the decision's, or only nodes that are to be replaced. */
     h.is_in_deck = (h.waiting == 0 || c->today.has_room[HA_RESERVE_FIT]) &&
                    ha_capacity_top(c) == d->aim &&
                    (h.n_states > 1 || d->chosen == NULL || d->chosen == d->focus);

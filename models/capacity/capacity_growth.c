@@ -281,8 +281,9 @@ static int fill_point(const struct grower *w, uint32_t i)
     return rc;
 }
 
-/* A pool that needs an order despite its autoscaler gets it as soon as its count
- * exceeds its nodes. So the next load's order is brought forward, up to c's count. */
+/* An autoscaled pool that must be grown by hand later gets its nodes as soon as its
+ * count exceeds them. So this moves the order of the next load forward to the load `c`,
+ * but buys no more nodes than `c` needs. */
 static int advance_order(const struct grower *w, struct ha_capacity *c,
                          const struct ha_capacity *next)
 {

@@ -117,7 +117,8 @@ static const char *effect_words(struct sim_arena *arena, const struct ha_fleet_c
                            : "a failure may cause an outage";
 }
 
-/* Does the cause in this case explain the headline? It explains no early order. */
+/* Returns true if this case's cause of an outage is also the reason for the headline.
+ * It is not if the headline orders nodes before today's have run short. */
 static bool explains_headline(const struct ha_capacity_decision *d,
                               const struct ha_fleet_case *c)
 {
@@ -137,8 +138,8 @@ static bool shares_weakness(const struct ha_capacity_decision *d)
 }
 
 /* Explains the counts with a "*", or else an outage on today's nodes. If that outage is
- * the verdict or a doubt, it belongs to the head. A star on N+1 alone is on no
- * slide, and neither is its warning. */
+ * the verdict or a doubt, it belongs to the head. Slides do not show the count for N+1,
+ * so they get no warning if only that count has a "*". */
 static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const struct ha_alternative *row = d->starred != NULL ? d->starred : d->focus;
@@ -453,8 +454,9 @@ static void add_luck(struct ha_capacity_decision *d, struct sim_arena *arena)
     add_line(d, HA_LABEL_WARNING, text);
 }
 
-/* A what-if that chooses no cheapest row has a column for this, but its chart of a
- * growth has none. Its last row has the most spot nodes. */
+/* Warns that pods stay Pending if all spot nodes are evicted. A what-if that does not
+ * choose by price has a column for this, so only its slide of a growth needs the line.
+ * Its last row has the most spot nodes. */
 static void add_eviction(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const struct ha_eviction e =

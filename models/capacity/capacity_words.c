@@ -372,7 +372,6 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
         words.lead = TEXT("You need %s%s%s", ha_nodes_words(arena, needed), when,
                           ha_cover_words(arena, c, s->lacking));
         words.reason = shortage_reason(arena, s, TEXT("%s ", s->whose));
-
     } else if (s->lack == HA_LACKS_ROOM && ha_stranded_words(arena, c) != NULL) {
         words.lead = "Not zone-tolerant";
         words.reason = TEXT("%s.", ha_stranded_words(arena, c));
@@ -416,7 +415,7 @@ struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
                    ha_tenants_words(arena, s, is_early ? c->n_tenants : most + 1));
 
     /* A limit is the answer if today's nodes have room up to it, and more nodes then
- * help. A weakness of the design does not change how many tenants fit. */
+     * help. A weakness of the design does not change how many tenants fit. */
     if (failing != NULL && !is_early &&
         (full == g->point || (most >= ha_capacity_load(last)) != (full == NULL))) {
         return ha_capacity_words(arena, c, has_months || c == g->point ? when : "");

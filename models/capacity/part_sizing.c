@@ -204,7 +204,7 @@ static struct ha_size_trial *find_order(struct ha_size_test test,
     const struct ha_standing *today = &test.search->out->today;
 
     /* An autoscaler halts if over 45% of all nodes are out. In two zones, the order for
- * another pool can bring that about, so no order relies on one there. */
+     * another pool can bring that about, so no order relies on one there. */
     test.keeps_autoscalers = today->n_zones != 2 || test.reserve != HA_RESERVE_ZONE ||
                              today->has_room[HA_RESERVE_ZONE];
     const struct ha_size_test lasting = test;

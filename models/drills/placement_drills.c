@@ -204,10 +204,10 @@ static void note_steps(const struct ha_loss_study *s, const struct ha_drill_plan
     }
 }
 
-/* A pod that moves makes another zone fatal, but not a further one. So a service keeps
- * only the zone outages of the first state in which most zones take it down, and those
- * that last far longer. Otherwise one pod in three zones would have over a third of the
- * risk. */
+/* A placement is drilled in several states of its history. When a single pod moves, its
+ * new zone becomes fatal and its old one safe, so adding up the states would give that
+ * pod more than a third of the risk in three zones. Therefore only the first state with
+ * the most fatal zones counts, and from other states only far longer outages. */
 static void keep_worst_state(const struct ha_loss_study *s, const struct record *record,
                              uint32_t service)
 {

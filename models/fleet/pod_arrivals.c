@@ -304,7 +304,7 @@ static void add_growth(struct ha_fleet *f, const struct ha_host *host)
         const double rest = fmod(g->n_seen * more, 1);
         const bool is_real = g->last.source != NULL;
 
-        /* What was rounded down takes one more of the smallest pods. */
+        /* If the growth was rounded down to whole pods, one more small pod is added. */
         if (g->last.is_new && rest > LEAST_COPY && (!is_real || rest < 0.5)) {
             list_copy(f, g, 1, !is_real && !host->has_equal_pods);
         }

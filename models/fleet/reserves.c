@@ -97,8 +97,9 @@ static const struct ranked_node *rank_nodes(struct ha_fleet *f, bool by_size)
 }
 
 /* Marks the failed node, and the first n - 1 others of `rank` that have its taints:
- * before all those in its zone, or before all those elsewhere. Tenants cross
- * fences, so if a fenced pool has too few nodes, a third round takes any others. */
+ * before all those in its zone, or before all those elsewhere. A tenant's pods may use
+ * any load pool (load_pools.h). So if the node's own pool is too small, a third round
+ * takes nodes of the others. */
 static void mark_lost(const struct ha_fleet *f, const struct ha_reserves *r,
                       const struct ranked_node *rank, uint32_t failed, bool in_its_zone,
                       bool *is_lost)
@@ -252,14 +253,12 @@ static struct ha_standing describe(const struct ha_fleet *f)
                             .margin_frac = design->host.margin_frac,
                             .nouns = design->nouns};
 
-    s.is_assumed = ha_yaml_count(design->host.listed_nodes) == 0 &&
-                   ha_yaml_get(design->host_values, "nodePools") == NULL &&
-                   ha_yaml_get(design->host_values, "nodes") == NULL &&
-                   !design->host.is_reshaped;
-    s.is_assumed |= design->host.is_default;
-    s.whose = s.is_assumed ? "the assumed" : "your";
+    const bool has_nodes = ha_yaml_count(design->host.listed_nodes) > 0 ||
+                           ha_yaml_get(design->host_values, "nodePools") != NULL ||
+                           ha_yaml_get(design->host_values, "nodes") != NULL;
 
-    s.whose = design->host.is_reshaped ? "the" : s.whose;
+    s.is_assumed = design->host.is_default || !(has_nodes || design->host.is_reshaped);
+    s.whose = design->host.is_reshaped ? "the" : s.is_assumed ? "the assumed" : "your";
     s.aim = s.n_zones > 1 ||
                     !ha_yaml_is_null(ha_yaml_at(design->host_values, "whatIf.zones"))
                 ? HA_RESERVE_ZONE

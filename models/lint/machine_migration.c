@@ -6,9 +6,8 @@
  */
 #include "models/lint/machine_migration.h"
 
-#include "models/lint/migration.h"
-
 #include "models/design/outside.h"
+#include "models/lint/migration.h"
 
 const char *ha_migration_of_list(struct sim_arena *arena, const char *title,
                                  bool shrinks)
@@ -22,10 +21,9 @@ const char *ha_migration_of_list(struct sim_arena *arena, const char *title,
 }
 
 static const char *const new_address =
-    "If the address is new, the API servers' certificates may lack "
-    "it, and a kubelet or kubeconfig may have the old one. See \"PKI "
-    "certificates and requirements\" in the "
-    "Kubernetes documentation.";
+    "If the address is new, the API servers' certificates may lack it, and a kubelet "
+    "or kubeconfig may have the old one. See \"PKI certificates and requirements\" in "
+    "the Kubernetes documentation.";
 
 const char *ha_migration_of_address(const struct ha_design *running)
 {

@@ -113,7 +113,7 @@ static double price_of(const struct ha_estimates *e, const struct ha_advice_row 
                        uint32_t n_pods)
 {
     const struct ha_advice_row *now = &e->row[e->start];
-    /* Nodes of the user's are no saving just because their load is unknown. */
+    /* Removing the user's nodes saves nothing for sure while their load is unknown. */
     const bool is_blind = !e->is_search &&
                           !now->finding.target->design.host.is_default &&
                           ha_shrinks_blindly(now, row);
@@ -323,7 +323,7 @@ static struct ha_contender offer_of(const struct ha_estimates *e,
     offer.is_unsound = count_warnings(lint, &ha_lint_rules[HA_LINT_spot_members]) > 0 ||
                        (offer.n_members == 0 &&
                         count_warnings(lint, &ha_lint_rules[HA_LINT_even_members]) > 0);
-    /* A fault that the fixes remove is no excuse for a single point of failure. */
+    /* A single point of failure is a step back if today's fixed design has none. */
     offer.gives_up_failure |=
         offer.tolerance == 0 && !e->wishes.path.has_survive &&
         today->start == e->path.start &&

@@ -185,7 +185,8 @@ static void fill_prices(struct ha_estimates *e)
     }
 }
 
-/* A stacked etcd counts by its own members, which include a witness. */
+/* A stacked etcd counts its own members, and not the API servers, because a witness is
+ * a member without an API server. */
 uint32_t ha_quorum_size(const struct ha_design *design)
 {
     uint32_t size = 0;

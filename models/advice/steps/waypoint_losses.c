@@ -32,7 +32,8 @@ static enum ha_survives played(struct ha_waypoints *all, struct ha_waypoint *w)
     return drill(all, w, (struct ha_tolerance){.loss = HA_SURVIVES_NODE}).survives;
 }
 
-/* Returns the reading that a step must hold under, beside the design's own. */
+/* Returns the cautious reading of the input, under which a step must hold too. No step
+ * can settle a doubt about the load balancer, so such a design stands for itself. */
 static struct ha_waypoint *cautious(struct ha_waypoint *w)
 {
     return w->lint.design != NULL && ha_balancer_is_doubted(w->lint.design)

@@ -153,8 +153,9 @@ static void fill_row(const struct ha_decision *d, const struct ha_summary *s,
     cell[HA_COLUMN_ZONE] = risk_cell(d, &row->zone);
     cell[HA_COLUMN_QUORUM] = plain(TEXT("%s", ha_quorum_cell(r).s));
     cell[HA_COLUMN_DRAIN] = risk_cell(d, &row->drain);
+    /* A best case never loses its pod, but three real members would go down here. */
     if (r->is_by_hand && ha_risk_is_none(&row->drain)) {
-        cell[HA_COLUMN_DRAIN] = plain(NULL); /* Three real members would go down. */
+        cell[HA_COLUMN_DRAIN] = plain(NULL);
     }
     cell[HA_COLUMN_REGION] =
         row->tolerates == HA_SURVIVES_REGION
