@@ -78,8 +78,6 @@ ASSETS     := $(wildcard configs/catalog/*.yaml configs/products/*.yaml \
                          configs/schema/* plots/*.gp cli/formats/page.*)
 BUILT_IN   := $(B)/gen/assets.o $(B)/gen/tables.o
 ALL_SRC    := $(LIB_SRC) $(MAINS) $(call find,tests,*.c)
-HEADERS    := $(call find,sim models plots cli tests,*.h)
-DEF_FILES  := $(call find,sim models plots cli,*.def)
 
 .DEFAULT_GOAL := all
 .PHONY: all lib help deps deps-build deps-slow deps-check demo clean

@@ -5,7 +5,7 @@
         format-check tidy tidy-files test-san test-tsan fuzz mutation
 
 # ---- checks -----------------------------------------------------------------
-release-check: ## the whole check before a release; goes on after a failure, and ends with a table
+release-check: ## the check before a release; after a fix, it reruns only the parts that the fix can affect
 	@JOBS=$(JOBS) tests/release/check.sh tests/release/parts.txt
 
 .PHONY: deps-cache
@@ -100,9 +100,12 @@ test-tsan: ## the thread sanitizer on studies, drills, charts and the progress l
 
 # ---- fuzzing ----------------------------------------------------------------
 FUZZ_S    ?= 60
-FUZZERS   := $(patsubst tests/fuzz/%.c,build/fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
 FUZZ_CC   := $(filter ccache,$(CC)) clang
-FUZZ_OPT  := -O1 -g -DSIM_DEBUG -fsanitize=fuzzer,address,undefined \
+# For a brief run, -O0 pays: it compiles in a third of the time. Each level has its own objects.
+FUZZ_LEVEL ?= -O1
+FUZZ_DIR  := build/fuzz/level$(FUZZ_LEVEL)
+FUZZERS   := $(patsubst tests/fuzz/%.c,$(FUZZ_DIR)/%,$(wildcard tests/fuzz/fuzz_*.c))
+FUZZ_OPT  := $(FUZZ_LEVEL) -g1 -DSIM_DEBUG -fsanitize=fuzzer,address,undefined \
              -fno-sanitize-recover=undefined
 
 # Inputs of findings are kept in build/fuzz/found.
@@ -119,13 +122,14 @@ fuzz: $(FUZZERS) ## fuzz each reader, the model and the whole program, FUZZ_S se
 	tests/fuzz/mutate_program.py build/san/nines --seconds $(FUZZ_S) --seed $$RANDOM || \
 	  failed=1; exit $$failed
 
-FUZZ_OBJ := $(LIB_SRC:%.c=build/fuzz/obj/%.o)
+FUZZ_OBJ := $(LIB_SRC:%.c=$(FUZZ_DIR)/%.o)
+-include $(wildcard $(FUZZ_OBJ:.o=.d))
 
-build/fuzz/obj/%.o: %.c $(HEADERS) $(DEF_FILES)
+$(FUZZ_DIR)/%.o: %.c
 	@mkdir -p $(@D)
-	@$(FUZZ_CC) $(STD) $(DEFS) $(subst =fuzzer,=fuzzer-no-link,$(FUZZ_OPT)) -c -o $@ $<
+	@$(FUZZ_CC) $(STD) $(DEFS) $(subst =fuzzer,=fuzzer-no-link,$(FUZZ_OPT)) -MMD -MP -c -o $@ $<
 
-build/fuzz/%: tests/fuzz/%.c tests/fuzz/merged_design.c $(FUZZ_OBJ) $(subst $(B),build/release,$(BUILT_IN))
+$(FUZZERS): $(FUZZ_DIR)/%: tests/fuzz/%.c tests/fuzz/merged_design.c $(FUZZ_OBJ) $(subst $(B),build/release,$(BUILT_IN))
 	@echo "FUZZ $@"
 	@$(FUZZ_CC) $(STD) $(DEFS) $(FUZZ_OPT) -Werror -o $@ $^ $(LDLIBS)
 

@@ -7,16 +7,22 @@
 
 It prints nothing if no test is chosen. With ONLY=PART, it takes all tests of the files whose
 path has PART, and the command-line tests that have PART as a word, such as a command's name.
-Else it leaves out those of slow.txt, unless SLOW_TESTS is set.
+Otherwise SLOW_TESTS decides:
 
-    choose.py --slow LOG.tap...       prints slow.txt, from the logs of `make test-slow`
+    unset    the quick tests, which are in neither slow.txt nor long.txt
+    1        the tests of CI, which are all but those of long.txt
+    long     only the tests of long.txt
+
+    choose.py --slow LOG.tap...       prints slow.txt, from the logs of all tests
     choose.py --order FILE.bats...    prints the files, those with the longest tests first"""
+import functools
 import os
 import pathlib
 import re
 import sys
 
 SLOW = pathlib.Path(__file__).with_name("slow.txt")
+LONG = SLOW.with_name("long.txt")
 SLOW_S = 0.4
 USUAL_QUICK_S = 0.2
 USUAL_SLOW_S = 3
@@ -38,30 +44,35 @@ def names_about(path, part):
     return [name for name, body in tests if part in re.findall(r"[\w./-]+", body)]
 
 
-def read_slow():
-    """Maps each slow test's place and name to its seconds. A line may leave the seconds out."""
-    lines = re.findall(r"^(?: *(\d+\.\d) )?([^#\s]+) (.+)$", SLOW.read_text("utf-8"), re.M)
+@functools.cache
+def read_list(path):
+    """Maps each listed test's place and name to its seconds. A line may leave the seconds out."""
+    lines = re.findall(r"^(?: *(\d+\.\d) )?([^#\s]+) (.+)$", path.read_text("utf-8"), re.M)
     return {(place, name): float(seconds or USUAL_SLOW_S) for seconds, place, name in lines}
 
 
-def takes_slow():
-    return os.environ.get("ONLY") or os.environ.get("SLOW_TESTS")
+def is_chosen(test):
+    tier = os.environ.get("SLOW_TESTS")
+    if os.environ.get("ONLY"):
+        return True
+    if test in read_list(LONG):
+        return tier == "long"
+    if tier:
+        return tier != "long"
+    return test not in read_list(SLOW)
 
 
 def print_order(files):
     """A long file that started last would leave the other cores idle."""
-    slow = read_slow()
-    if not takes_slow():
-        slow = dict.fromkeys(slow, 0)
-
     def seconds_of(path):
-        return sum(slow.get((path.name, name), USUAL_QUICK_S) for name in names_in(path))
+        tests = ((path.name, name) for name in names_in(path))
+        return sum(read_list(SLOW).get(test, USUAL_QUICK_S) for test in tests if is_chosen(test))
 
     print(*sorted(map(pathlib.Path, files), key=seconds_of, reverse=True), sep="\n")
 
 
 def print_slow(logs):
-    print(f"# Written by `make slow-list`: tests of over {SLOW_S} s. `make test-slow` runs them.")
+    print(f"# Written by `make slow-list`: tests of over {SLOW_S} s. `make test` leaves them out.")
     print("# Each line has a test's seconds, its file or folder, and its name.")
     for log in sorted(map(pathlib.Path, logs)):
         if log.stem == NEVER_SLOW:
@@ -85,8 +96,7 @@ def main():
     only = os.environ.get("ONLY", "")
     files = sorted(path.rglob("*.c")) if path.is_dir() else [path]
     names = [name for file in files for name in names_about(file, only)]
-    slow = {} if takes_slow() else read_slow()
-    left_out = [name for name in names if (path.name, name) in slow]
+    left_out = [name for name in names if not is_chosen((path.name, name))]
     if len(left_out) == len(names):
         return
     if not path.is_dir():

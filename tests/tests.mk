@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Part of the Makefile: tests of what the program answers, and of its speed.
 
-.PHONY: test test-slow test-unit test-oracle test-rows test-library test-cli test-events long-tests slow-list \
+.PHONY: test test-slow test-long test-unit test-oracle test-rows test-library test-cli test-events long-tests slow-list \
         soak soak-parts soak-laws soak-patches soak-changes soak-advice test-admission validation \
         references reference settings bench bench-uses
 
@@ -28,9 +28,13 @@ test: deps ## the quick tests; ONLY=lint runs all tests of that command, or with
 	@$(MAKE) --no-print-directory test-library
 	@$(MAKE) --no-print-directory test-cli
 
-test-slow: deps-slow ## the tests of CI: also the slow ones (tests/slow.txt)
+test-slow: deps-slow ## the tests of CI: also the slow ones (tests/slow.txt), but not the long examples
 	@SLOW_TESTS=1 $(MAKE) --no-print-directory test
 	@$(MAKE) --no-print-directory test-events
+
+test-long: deps-slow ## the long examples (tests/long.txt), which CI leaves out
+	@$(MAKE) --no-print-directory -j$(JOBS) all
+	@SLOW_TESTS=long $(MAKE) --no-print-directory test-cli CLI_LOGS=$(B)/logs/long
 
 test-unit: $(B)/test-unit $(B)/test-contract ## the unit and contract tests alone
 test-oracle: $(B)/test-oracle
@@ -40,8 +44,9 @@ test-unit test-oracle:
 	  echo "== $$t"; ./$$t -j$(JOBS) --filter "$$filter" --tap=$(B)/logs/$${t##*-}.tap || failed=1; \
 	done; exit $$failed
 
-slow-list: ## after `make test-slow` on an idle machine: write tests/slow.txt from its times
-	@tests/choose.py --slow $(B)/logs/*.tap > $(B)/slow.txt && cp $(B)/slow.txt tests/slow.txt
+slow-list: ## after `make test-slow test-long` on an idle machine: write tests/slow.txt from their times
+	@tests/choose.py --slow $(B)/logs/*.tap $(B)/logs/long/*.tap > $(B)/slow.txt
+	@cp $(B)/slow.txt tests/slow.txt
 
 test-rows: build/release/nines ## one row of a table adds a failure mode, a service or a store
 	@tests/contract/one_row.sh
@@ -54,8 +59,9 @@ $(B)/two_of_three: tests/library/two_of_three.c $(B)/libsim.a
 test-library: $(B)/two_of_three
 	@tests/library/check.sh $<
 
+CLI_LOGS = $(B)/logs
 test-cli: $(B)/nines
-	@NINES="$(CURDIR)/$(B)/nines" JOBS=$(JOBS) LOGS=$(B)/logs tests/cli/all.sh
+	@NINES="$(CURDIR)/$(B)/nines" JOBS=$(JOBS) LOGS=$(CLI_LOGS) tests/cli/all.sh
 
 # The whole program, with counters around the entries of the engine.
 COUNTED := sim_study_run sim_paired_compare sim_script_play sim_shortages_of

@@ -200,7 +200,7 @@ static bool report(const struct row *row, struct soak_series *series, uint64_t s
     return verdict.passes;
 }
 
-bool soak_designs(uint64_t seeds)
+static bool report_all_but(const char *label, uint64_t seeds)
 {
     struct soak_series series = {.precision = PRECISION};
     bool all_hold = true;
@@ -225,9 +225,21 @@ bool soak_designs(uint64_t seeds)
     soak_print_rule(seeds);
     printf("- CPU: seconds of one run, and of the slowest.\n\n" HEAD);
     for (size_t i = 0; i < COUNT(rows); i++) {
-        all_hold = report(&rows[i], &series, seeds) && all_hold;
+        if (strcmp(rows[i].label, label) != 0) {
+            all_hold = report(&rows[i], &series, seeds) && all_hold;
+        }
     }
     return all_hold;
+}
+
+bool soak_designs(uint64_t seeds)
+{
+    return report_all_but("", seeds);
+}
+
+bool soak_other_designs(uint64_t seeds)
+{
+    return report_all_but("guide, uneven zones", seeds);
 }
 
 /* Runs that stop early pull the mean of all seeds towards themselves. The mean that is

@@ -10,6 +10,10 @@
  * run. True when every row passes. */
 bool soak_designs(uint64_t seeds);
 
+/* Works like soak_designs(), but leaves out the row on uneven zones. The release check
+ * runs that row separately, with more seeds. */
+bool soak_other_designs(uint64_t seeds);
+
 /* Makes the plain runs anew, and prints them as tests/data/plain/designs.tsv. Fewer
  * seeds than SOAK_MAX_RUNS give fewer histories. */
 bool soak_references(uint64_t seeds);

@@ -233,6 +233,7 @@ static const struct {
     {"small", .fixed = soak_small_designs},
     {"drills", .fixed = soak_drills},
     {"designs", .by_seeds = soak_designs},
+    {"other-designs", .by_seeds = soak_other_designs},
     {"idle", .fixed = soak_idle_nodes},
     {"inputs", .fixed = soak_uncertainty},
     {"plans", .fixed = soak_plans},

@@ -10,6 +10,7 @@ setup() {
     unset ONLY SLOW_TESTS
     cd "$BATS_TEST_TMPDIR" || return
     cp "$root/tests/choose.py" .
+    touch long.txt
 }
 
 # suite FILE NAME...: writes a file of empty tests.
@@ -26,6 +27,29 @@ suite() {
     echo 'a.bats added by hand' >>slow.txt
     [ "$(./choose.py a.bats)" = '^(quick)$' ]
     [ "$(SLOW_TESTS=1 ./choose.py a.bats)" = . ]
+}
+
+@test "each test runs either in CI or among the long examples, and ONLY finds both" {
+    suite a.bats quick slow long
+    suite b.bats quick
+    echo 'a.bats slow' >slow.txt
+    echo 'a.bats long' >long.txt
+    [ "$(./choose.py a.bats)" = '^(quick)$' ]
+    [ "$(SLOW_TESTS=1 ./choose.py a.bats)" = '^(quick|slow)$' ]
+    [ "$(SLOW_TESTS=long ./choose.py a.bats)" = '^(long)$' ]
+    [ "$(SLOW_TESTS=long ./choose.py b.bats)" = '' ]
+    [ "$(ONLY=a.bats ./choose.py a.bats)" = '^(quick|slow|long)$' ]
+}
+
+@test "each long example exists, and none is a law, an oracle or a test of verdicts, patches or releases" {
+    cd "$root/tests"
+    awk '/^@test "/ { name = substr($0, 8, length - 10); stays = FILENAME ~ /(verdicts|patches|releases)\// }
+        /(laws|oracle)\// { stays = 1 }
+        /^}/ && !stays { n = split(FILENAME, part, "/"); print part[n], name }
+        /^}/ { stays = 1 }' cli/*.bats cli/*/*.bats >"$BATS_TEST_TMPDIR/examples"
+    run grep -vxFf "$BATS_TEST_TMPDIR/examples" <(grep -v '^#' long.txt)
+    echo "$output"
+    [ "$status" = 1 ]
 }
 
 @test "the files whose chosen tests take longest start first" {

@@ -5,6 +5,7 @@
 load ../helpers
 
 check=$PWD/tests/release/check.sh
+rechecks=$PWD/tests/release/rechecks.txt
 keep_ci=$PWD/tests/release/keep_ci.sh
 long_runs=tests/laws/long_runs.py
 
@@ -33,7 +34,7 @@ results() {
     [ "$status" = 0 ]
     [ "$(results)" = "first green second green all green" ]
     [[ $output = *"nines 0.12.0, commit $(git rev-parse HEAD)"* ]]
-    grep -E '^second +green +0:0[0-9]$' <<<"$output"
+    grep -E "^second +green +0:0[0-9]  $(git rev-parse --short=8 HEAD)$" <<<"$output"
 }
 
 @test "the release check goes on after a failure, and a part that cannot run is red" {
@@ -115,6 +116,40 @@ results() {
     [ "$(xargs <build/ran)" = "b 1 2 b 2 b 1 2" ]
 }
 
+# rerun_after FILE: commits a change of that file, and prints the parts that then run.
+rerun_after() {
+    mkdir -p "$(dirname "$1")" build
+    echo >>"$1"
+    git add .
+    commit "A fix"
+    "$check" <(printf '%s true\n' fuzz laws soak long-examples ci) >build/screen
+    sed -n 's/^== \(.*\): true$/\1/p' build/screen | xargs
+}
+
+@test "a fix reruns CI, the long examples and the parts of its folder, and each part names its commit" {
+    repository 0.12.0
+    install -D "$rechecks" tests/release/rechecks.txt
+    [ "$(rerun_after README.md)" = "fuzz laws soak long-examples ci" ]
+    first=$(git rev-parse --short=8 HEAD)
+    [ "$(rerun_after models/advice/words/a.c)" = "long-examples ci" ]
+    [ "$(rerun_after models/readers/a.c)" = "fuzz laws long-examples ci" ]
+    grep -E "^soak +green .* $first$" build/screen
+    grep -E "^fuzz +green .* $(git rev-parse --short=8 HEAD)$" build/screen
+    [ "$(rerun_after sim/core/a.c)" = "laws soak long-examples ci" ]
+    [ "$(rerun_after models/text/version.h)" = "fuzz laws soak long-examples ci" ]
+}
+
+@test "the table of rechecks names only parts and paths that exist" {
+    while read -ra row; do
+        for part in ${row[0]//,/ }; do
+            [ "$part" = all ] || grep -q "^$part " tests/release/parts.txt
+        done
+        for path in "${row[@]:1}"; do
+            [[ $path = *'*'* || -e $path ]]
+        done
+    done < <(grep '^[a-z]' "$rechecks")
+}
+
 @test "no part is kept after a failed build or a changed file" {
     repository 0.12.0
     for fault in 'build false' 'writer echo >>.gitignore'; do
@@ -151,5 +186,5 @@ ci() {
     ci true
     run "$check" <(echo 'ci false')
     [ "$status" = 0 ]
-    grep -E '^ci +green +35:00$' <<<"$output"
+    grep -E '^ci +green +35:00 ' <<<"$output"
 }
