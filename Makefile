@@ -75,6 +75,7 @@ LIB_OBJ    := $(LIB_SRC:%.c=$(B)/%.o)
 SIM_OBJ    := $(filter $(B)/sim/%,$(LIB_OBJ))
 MODEL_OBJ  := $(filter $(B)/sim/% $(B)/models/%,$(LIB_OBJ))
 ASSETS     := $(wildcard configs/catalog/*.yaml configs/products/*.yaml \
+                         configs/applications/etcd.yaml \
                          configs/schema/* plots/*.gp cli/formats/page.*)
 BUILT_IN   := $(B)/gen/assets.o $(B)/gen/tables.o
 ALL_SRC    := $(LIB_SRC) $(MAINS) $(call find,tests,*.c)

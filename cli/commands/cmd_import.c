@@ -51,15 +51,6 @@ static int import(const struct cli_input *input, bool is_host, struct sim_arena 
         code = ha_input_read(arena, path[i], n, &docs[i], err);
     }
     code = code != 0 ? code : ha_layers_add_documents(&layers, n, docs, path, err);
-    for (uint32_t i = 0; code == 0 && i < layers.manifests->n; i++) {
-        if (ha_is_among(ha_yaml_text_at(layers.manifests->item[i], "kind"),
-                        "CephBlockPool|CephFilesystem")) {
-            fputs("nines: warning: a host file has no Ceph pools. Give them beside it "
-                  "with -f, or three copies on different nodes are assumed\n",
-                  stderr);
-            break;
-        }
-    }
     return code != 0 ? code : ha_import(&layers, is_host, input->release, stdout, err);
 }
 

@@ -74,6 +74,7 @@ struct ha_table_layout cli_advice_screen_end(struct cli_advice_screen *s)
     }
     s->screen.has_patch = s->occasion != HA_FOR_GATE && d->recommends &&
                           d->patch.has_changes &&
+                          !d->patch.lint->design->has_old_layout &&
                           !ha_source_is_flags(d->patch.files.file[0]);
     cli_screen_end(&s->screen);
     return layout;

@@ -175,7 +175,8 @@ struct ha_host {
     const struct ha_yaml *entrance;
     /* Likewise for the addresses of an external store (readers/store_address.c). */
     const struct ha_yaml *store_nodes;
-    bool has_store_quorum; /* the store needs a majority of them, and not just one */
+    bool has_store_quorum;    /* the store needs a majority of them, and not just one */
+    bool has_single_balancer; /* workers reach the API through one machine */
     const struct ha_yaml *listed_nodes; /* the Node objects in the order of the input */
     bool is_reshaped; /* by a what-if: then groups are not the pools of the file */
     const struct ha_intern

@@ -167,6 +167,8 @@ static void read_rules(struct ha_host_reader *r)
     out->n_spare_nodes =
         (uint32_t)ha_read_int(&r->in, r->tree, "spareNodes", 1, 1, 100);
     out->sets_out_of_service = ha_read_bool(&r->in, r->tree, "outOfService", false);
+    out->has_single_balancer =
+        strcmp(ha_yaml_text_at(r->tree, "apiLoadBalancer"), "machine") == 0;
     out->keeps_pods = !ha_read_bool(&r->in, r->tree, "taintEviction", true);
     out->drain_limit_s =
         ha_read_duration(&r->in, drain, "limit", provider->drain_limit_s);

@@ -38,15 +38,25 @@ static bool is_down(struct sim_arena *arena, struct ha_host_node node)
     return ha_node_make_ready(arena, &node);
 }
 
+/* Returns the node whose address the workers use, or n_nodes. A load balancer's only
+ * machine is not among the nodes, so the first server stands for it, or else the first
+ * node. */
+static uint32_t find_holder(const struct ha_host *host, const uint8_t *duties)
+{
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        if (*ha_node_label(host->node[n].object, HA_API_ADDRESS_LABEL) != '\0' ||
+            (host->has_single_balancer && (duties[n] & HA_DUTY_API) != 0)) {
+            return n;
+        }
+    }
+    return host->has_single_balancer ? 0 : host->n_nodes;
+}
+
 /* Leaves the API to the node whose address the workers use, and marks lost nodes. */
 static void narrow(struct sim_arena *arena, const struct ha_host *host, uint8_t *duties)
 {
-    uint32_t holder = 0;
+    const uint32_t holder = find_holder(host, duties);
 
-    while (holder < host->n_nodes &&
-           *ha_node_label(host->node[holder].object, HA_API_ADDRESS_LABEL) == '\0') {
-        holder++;
-    }
     for (uint32_t n = 0; n < host->n_nodes + host->n_spares; n++) {
         if (holder < host->n_nodes) {
             duties[n] &= (uint8_t)~HA_DUTY_API;
@@ -147,6 +157,17 @@ void ha_duties_add_notes(struct ha_design *design, bool has_vcluster)
     const struct ha_host *host = &design->host;
     const uint8_t *duties = ha_node_duties(&design->arena, host);
 
+    if (host->is_dedicated &&
+        ha_yaml_get(design->host_values, "apiLoadBalancer") != NULL) {
+        ha_design_warn(design, "host.apiLoadBalancer has no effect without a host "
+                               "cluster: set loadBalancer.kind");
+    } else if (host->has_single_balancer) {
+        ha_design_note_as(
+            design,
+            ha_assumed(HA_DECISIVE, "the host's load balancer fails with one node"),
+            "the load balancer of the host cluster's API is simulated on one of its "
+            "nodes");
+    }
     for (uint32_t n = 0; duties != NULL && n < host->n_nodes; n++) {
         if ((duties[n] & HA_DUTY_UNMET) != 0) {
             ha_design_note_as(design,

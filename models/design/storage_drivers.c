@@ -29,8 +29,9 @@ static const struct ha_driver drivers[] = {
 const struct ha_storage_words ha_storage_words[] = {
     [HA_DOUBT_ONE_ZONE] = {"zone-redundant storage", "storage in one zone"},
     [HA_DOUBT_TWO_COPIES] = {"storage that tolerates a node failure during a drain",
-                             "storage with only two copies"},
-    [HA_DOUBT_TWO_IN_ZONE] = {"redundant storage", "two copies in one zone"},
+                             "storage that stops while two nodes are down"},
+    [HA_DOUBT_TWO_IN_ZONE] = {"redundant storage",
+                              "storage that stops while a zone or two nodes are down"},
     [HA_DOUBT_UNKNOWN] = {"redundant storage", "a single storage server"},
     [HA_DOUBT_SHARE_POD] = {"a redundant share", "a share that one node exports"},
     [HA_DOUBT_ONE_COPY] = {"separate nodes, with one copy each", "one storage node"},

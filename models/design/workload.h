@@ -76,12 +76,21 @@ enum ha_volume_surge {
 enum ha_storage_doubt {
     HA_DOUBT_NONE,       /* they are redundant, or bound to their pod's node or zone */
     HA_DOUBT_ONE_ZONE,   /* they are redundant only within one zone */
-    HA_DOUBT_TWO_COPIES, /* two nodes hold all copies of a volume */
+    HA_DOUBT_TWO_COPIES, /* a volume may stop while two nodes are down */
     HA_DOUBT_TWO_IN_ZONE = HA_DOUBT_ONE_ZONE | HA_DOUBT_TWO_COPIES,
     HA_DOUBT_UNKNOWN,   /* the input does not show what stands behind the driver */
     HA_DOUBT_SHARE_POD, /* one pod exports the volume to the others */
     HA_DOUBT_ONE_COPY,  /* each has one copy, which may be on any node */
     HA_DOUBT_NFS        /* they are on a file server */
+};
+
+/* Whether more pods make an etcd more available (readers/apps/app_etcd.c). */
+enum ha_etcd_form {
+    HA_ETCD_SCALABLE,   /* they do, or the workload is no etcd */
+    HA_ETCD_SAMPLE,     /* they do: the sample cluster has replaced the user's */
+    HA_ETCD_STANDALONE, /* it has no peers, so each pod is a separate store */
+    HA_ETCD_NO_VOLUMES, /* a member loses its data with its pod */
+    HA_ETCD_NO_IDENTITY /* further pods would lack a name or a volume of their own */
 };
 
 /* A volume that exists. Its pod can run only where the volume can be used. */
@@ -124,6 +133,7 @@ struct ha_workload {
     const char *why_not_more;
     /* Why a running system cannot take another number of pods as it is; or NULL. */
     const char *why_fixed_size;
+    enum ha_etcd_form etcd_form;
     bool
         is_scaling_assumed; /* nothing vouches that several pods can run side by side */
     bool has_data_in_pod;   /* it is known to keep data that a new pod would lack */

@@ -28,11 +28,11 @@ static const char *const new_address =
 const char *ha_migration_of_address(const struct ha_design *running)
 {
     const struct ha_vcluster *vc = &running->vcluster;
-    const bool is_fixed = vc->has_address
-                              ? !vc->address_moves.is_set
-                              : running->host.is_dedicated && vc->cp->replicas == 1;
+    const bool is_direct = vc->has_address || (running->host.is_dedicated &&
+                                               !ha_has_balancer(running->values));
+    const bool is_fixed = is_direct && !vc->address_moves.is_set;
 
-    return is_fixed ? new_address : NULL;
+    return is_fixed && vc->cp->why_fixed_size == NULL ? new_address : NULL;
 }
 
 const char *ha_migration_of_machines(struct sim_arena *arena,
@@ -43,6 +43,9 @@ const char *ha_migration_of_machines(struct sim_arena *arena,
 
     if (!running->host.is_dedicated || !next->host.is_dedicated) {
         return NULL;
+    }
+    if (running->vcluster.cp->why_fixed_size != NULL) {
+        return NULL; /* More nodes need a new cluster. */
     }
     if (store == next->vcluster.store && store->is_raft &&
         (store->is_beside || store->is_in_replica) &&

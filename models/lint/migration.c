@@ -178,6 +178,9 @@ static const char *other_members(struct sim_arena *arena,
     if (design->host.is_dedicated && vc->store->is_in_replica && !vc->store->is_etcd) {
         return other_store(arena, design, &ha_stores[HA_STORE_ETCD_EMBEDDED]);
     }
+    if (design->host.is_dedicated && w->why_fixed_size != NULL) {
+        return w->why_fixed_size;
+    }
     if (w->why_fixed_size != NULL && !is_plain_quorum(design, w)) {
         return TEXT("A running %s cannot simply be resized: %s.", title_of(w),
                     w->why_fixed_size);

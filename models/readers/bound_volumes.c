@@ -202,9 +202,56 @@ static bool shares_class(const struct ha_design *design, const struct ha_workloa
     return false;
 }
 
+/* The scheduler is not told of free volumes, so a class without a provisioner must make
+ * them on demand. */
+static void provision_on_demand(struct ha_design *design, const char *name)
+{
+    struct ha_host *host = &design->host;
+    struct ha_storage_class *class =
+        &host->storage_class[ha_host_class(host, name) - host->storage_class];
+
+    if (strcmp(ha_yaml_text_at(class->object, "provisioner"),
+               "kubernetes.io/no-provisioner") == 0) {
+        struct ha_yaml *object = ha_yaml_merge(&design->arena, NULL, class->object);
+
+        ha_tree_set_text(&design->arena, object, "provisioner",
+                         "rancher.io/local-path");
+        ha_tree_set_text(&design->arena, object, "volumeBindingMode",
+                         "WaitForFirstConsumer");
+        class->object = object;
+        class->is_immediate = false;
+    }
+}
+
+/* It is open which pod gets which of these volumes, so the scheduler chooses among their
+ * nodes. If some pods have volumes already, those may be anywhere else. */
+static void choose_among(struct finder *f, struct ha_design *design,
+                         struct ha_workload *w, const struct ha_yaml *volumes,
+                         uint32_t n_wanted)
+{
+    struct ha_bound_volume all = {.volume = ha_app_name(volumes->item[0])};
+    bool is_confined =
+        n_wanted == w->replicas &&
+        ha_host_class(&design->host, w->storage_class)->provisioner == HA_STORAGE_LOCAL;
+
+    for (uint32_t i = 0; is_confined && i < volumes->n && f->places.code == 0; i++) {
+        is_confined = ha_volume_place(&f->places, w, volumes->item[i], &all);
+    }
+    if (is_confined && f->places.code == 0) {
+        ha_volume_confine(design, w, &all);
+        w->shared = NULL; /* Each pod still has its own volume. */
+    }
+    provision_on_demand(design, w->storage_class);
+    ha_design_note_as(
+        design, HA_ASSUMED,
+        "volumes of the class %.60s that no claim is bound to are assumed to %s",
+        w->storage_class,
+        is_confined ? "suffice on each node that has one" : "be on every node");
+}
+
 /* Gives the volumes of its class that no claim has to the pods without a volume. */
-static void take_free(struct finder *f, struct ha_design *design,
-                      const struct ha_workload *w, struct ha_bound_volume *bound)
+static void take_free(struct finder *f, struct ha_design *design, struct ha_workload *w,
+                      struct ha_bound_volume *bound)
 {
     struct ha_hits hits = ha_index_find(&f->index, "", "free %s", w->storage_class);
     struct ha_yaml *volumes = ha_yaml_new_list(f->l->arena);
@@ -223,10 +270,7 @@ static void take_free(struct finder *f, struct ha_design *design,
     }
     if (n_wanted > 0 && volumes->n > 0 &&
         (volumes->n > n_wanted || shares_class(design, w))) {
-        ha_design_note_as(design, HA_ASSUMED,
-                          "volumes of the class %.60s that no claim is bound to are "
-                          "assumed to be on every node",
-                          w->storage_class);
+        choose_among(f, design, w, volumes, n_wanted);
         return;
     }
     for (uint32_t i = 0, k = 0;

@@ -37,7 +37,6 @@
 
 #include "models/design/fields.h"
 #include "models/design/outside.h"
-#include "models/readers/control_plane_balancer.h"
 #include "models/readers/control_plane_timers.h"
 #include "models/readers/installed.h"
 #include "models/readers/machine_order.h"
@@ -110,7 +109,6 @@ void ha_control_plane_adopt(struct ha_layers *l)
 
     ha_zones_set_count(l, "zones", "nodes");
     ha_zones_set_count(l, "etcd.zones", "etcd.members");
-    ha_balancer_settle(l);
     if (!is_standalone(l->values)) {
         return;
     }
@@ -574,6 +572,7 @@ void ha_control_plane_read(struct ha_design *design, const char *name,
         design, is_one ? ha_yaml_get(tree, "distribution")->text : "kube-apiserver",
         "{cpu: 250m, memory: 1Gi}", 0, n);
     vc->cp->place = nodes != NULL ? nodes->place : layers->control_plane->place;
+    vc->cp->why_fixed_size = layers->why_one_server;
     *vc->coredns = (struct ha_workload){.name = "coredns",
                                         .replicas = runs_pods ? n_dns : 0,
                                         .pod_template = parse(&design->arena, dns_pod),

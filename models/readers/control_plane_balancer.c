@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * A virtual IP moves by ARP, so its nodes must share a layer 2 network (Talos manual,
- * "Virtual (shared) IP"). A subnet of AWS lies in one zone, and clusters in a cloud use
- * its load balancer instead. So --control-plane writes that balancer in a cloud. The
- * default of a file is a virtual IP everywhere, with a warning where it cannot work.
+ * "Virtual (shared) IP"). A cloud has none across its zones: a subnet of AWS lies in one
+ * zone, and Compute Engine ignores ARP ("Patterns for using floating IP addresses").
+ * So the default in a cloud is its load balancer, and elsewhere a virtual IP.
  */
 #include "models/readers/control_plane_balancer.h"
 
@@ -20,23 +20,47 @@ bool ha_is_cloud(const char *catalog)
     return p != NULL && p->has_cloud_controller;
 }
 
+static bool runs_in_cloud(const struct ha_layers *l)
+{
+    const char *catalog = ha_yaml_text(ha_yaml_get(l->control_plane, "catalog"), NULL);
+
+    catalog = ha_yaml_text(ha_yaml_get(l->host, "catalog"), catalog);
+    return ha_is_cloud(l->request->catalog != NULL ? l->request->catalog : catalog);
+}
+
+static void set_kind(struct ha_layers *l, const char *kind)
+{
+    struct ha_yaml *change = ha_yaml_new_map(l->arena);
+    struct ha_yaml *value = ha_yaml_new_scalar(l->arena, kind, true);
+
+    change->place = value->place = l->control_plane->place;
+    ha_yaml_set(l->arena, change, "kind", value);
+    ha_yaml_set(
+        l->arena, l->control_plane, "loadBalancer",
+        ha_yaml_merge(l->arena, ha_yaml_get(l->control_plane, "loadBalancer"), change));
+}
+
 void ha_balancer_settle(struct ha_layers *l)
 {
     const struct ha_yaml *given = ha_yaml_get(l->control_plane, "loadBalancer");
     const struct ha_yaml *kind = ha_yaml_get(given, "kind");
-    const char *catalog = ha_yaml_text(ha_yaml_get(l->control_plane, "catalog"), NULL);
+    const bool is_unknown = strcmp(ha_yaml_text(kind, ""), "unknown") == 0;
+    const bool is_of_flags = kind != NULL && ha_source_is_flags(kind->place.file);
+    const bool describes_vip =
+        ha_yaml_get(given, "vip") != NULL || ha_yaml_get(given, "failover") != NULL;
 
-    if (kind == NULL || !ha_source_is_flags(kind->place.file)) {
+    if (l->control_plane == NULL || (kind != NULL && !is_unknown && !is_of_flags)) {
+        l->doubts_address = false;
         return;
     }
-    catalog = ha_yaml_text(ha_yaml_get(l->host, "catalog"), catalog);
-    if (!ha_is_cloud(l->request->catalog != NULL ? l->request->catalog : catalog) ||
-        ha_yaml_get(given, "vip") != NULL || ha_yaml_get(given, "failover") != NULL ||
-        ha_yaml_get(given, "node") != NULL) {
-        struct ha_yaml *rest = ha_yaml_merge(l->arena, NULL, given);
-
-        ha_tree_set_plain(l->arena, rest, "kind", "null");
-        ha_yaml_set(l->arena, l->control_plane, "loadBalancer", rest);
+    l->doubts_address = (l->doubts_address || is_unknown) && !describes_vip;
+    if (runs_in_cloud(l) && !describes_vip && ha_yaml_get(given, "node") == NULL) {
+        l->assumes_cloud_balancer = true;
+        set_kind(l, "cloud");
+    } else if (l->doubts_address) {
+        set_kind(l, "unknown");
+    } else if (is_of_flags) {
+        set_kind(l, "null");
     }
 }
 
@@ -44,12 +68,12 @@ bool ha_vip_spans_aws(const struct ha_design *design)
 {
     const struct ha_vcluster *vc = &design->vcluster;
 
-    return vc->address_moves.is_set && strcmp(design->catalog.name, "aws") == 0 &&
+    return vc->address_moves.is_set && ha_is_cloud(design->catalog.name) &&
            ha_zones_in_use(&design->host, vc->cp->replicas) > 1;
 }
 
 bool ha_balancer_is_doubted(const struct ha_design *design)
 {
-    return design->n_guesses > 0 && design->vcluster.address_moves.is_set &&
+    return design->n_guesses > 0 && design->host.is_dedicated &&
            !ha_vip_spans_aws(design);
 }

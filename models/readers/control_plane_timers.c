@@ -91,13 +91,17 @@ int ha_control_plane_check_timers(const struct ha_yaml *tree, struct sim_err *er
 }
 
 /* K3s and RKE2 save snapshots of their own etcd on each server's disk. Those of a
- * single server are lost with its data, so they do not count. */
+ * single server are lost with its data, so they do not count. RKE2 also manages
+ * the members on nodes that run only etcd. */
 static void plan_snapshots(struct ha_design *design, const struct ha_yaml *tree)
 {
     struct ha_param_value *hours = &design->catalog.value[HA_PARAM_BACKUP_INTERVAL];
+    const struct ha_vcluster *vc = &design->vcluster;
+    const bool is_apart = vc->store == &ha_stores[HA_STORE_ETCD_NODES];
+    const bool is_rke2 = strcmp(ha_yaml_text_at(tree, "distribution"), "rke2") == 0;
+    const bool is_own = is_apart ? is_rke2 : is_patient(tree);
 
-    if (is_patient(tree) && design->vcluster.cp->replicas > 1 &&
-        design->vcluster.store != &ha_stores[HA_STORE_ETCD_NODES]) {
+    if (is_own && (is_apart ? vc->etcd : vc->cp)->replicas > 1) {
         hours->lo = hours->mid = hours->hi = 12;
         hours->confidence = "H";
         hours->source = "The default of --etcd-snapshot-schedule-cron in K3s and RKE2 "
@@ -163,7 +167,7 @@ void ha_control_plane_read_timers(struct ha_design *design,
         const char *why = is_vip ? "there is no second node" : "the kind is not vip";
 
         warn_of(design, written, "loadBalancer.vip", why);
-        if (!is_vip || !has(written, "loadBalancer.node")) {
+        if (!is_vip || address_moves(tree).is_set) {
             warn_of(design, written, "loadBalancer.failover", why);
         }
     } else if (has(written, "loadBalancer.failover")) {

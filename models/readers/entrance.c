@@ -7,7 +7,12 @@
  *
  * Clients that have several addresses are taken to try them all. An address that no
  * machine of the input has is taken as a virtual one, or as that of a load balancer.
- * In an installer's file, that is a doubt: the balancer is often a single machine.
+ *
+ * The API endpoint of a cluster is one of three things, at any number of nodes:
+ *
+ *   one node's address   lint advises a load balancer or a virtual IP
+ *   it fails over        nothing is to be done
+ *   unknown              a doubt, because a balancer is often a single machine
  */
 #include "models/readers/entrance.h"
 
@@ -18,6 +23,7 @@
 #include "models/design/sites.h"
 #include "models/readers/control_plane_balancer.h"
 #include "models/readers/host_notes.h"
+#include "models/readers/installed.h"
 #include "models/readers/running_cluster.h"
 
 const char *ha_endpoint_host(struct sim_arena *arena, const char *endpoint)
@@ -108,41 +114,46 @@ void ha_address_add_nodes(const struct ha_layers *l)
     add_nodes(l, ha_yaml_get(l->host, "nodes"), "name");
 }
 
-/* Adds a doubt if the input leaves open whether the API's address leaves a dead node.
- * A virtual IP across AWS zones is doubted only if the input states both, because each
- * is also a default. */
-static void doubt_address(const struct ha_layers *l, struct ha_design *design)
+/* An unknown endpoint is taken to fail over, in the way that is usual for its site. */
+static void doubt_unknown(const struct ha_layers *l, struct ha_design *design)
 {
-    const struct ha_yaml *given = ha_yaml_get(l->control_plane, "loadBalancer");
-    const bool has_time = ha_yaml_get(given, "failover") != NULL;
-    const char *kind = ha_yaml_text_at(given, "kind");
-    const bool has_vip = strcmp(kind, "vip") == 0 || ha_yaml_get(given, "vip") != NULL;
-    const bool is_open = l->doubts_address || strcmp(kind, "unknown") == 0;
-    const bool has_catalog = l->request->catalog != NULL ||
-                             ha_yaml_get(l->control_plane, "catalog") != NULL ||
-                             ha_is_from_set(ha_yaml_get(l->host, "catalog"));
-    struct ha_guess guess = {.workload = design->vcluster.cp};
+    struct ha_guess guess = {
+        .workload = design->vcluster.cp,
+        .taken = "loadBalancer.kind=vip",
+        .other = "loadBalancer.kind=machine",
+        .taken_words = "has a virtual address",
+        .other_words = "is behind a load balancer on one machine",
+        .limit = "For a managed load balancer, add --set loadBalancer.kind=cloud."};
 
-    if (l->doubts_address && !design->vcluster.address_moves.is_set) {
-        guess.taken = "loadBalancer.failover=none";
-        guess.other = "loadBalancer.kind=vip";
-        guess.taken_words = "is reached at one node's address";
-        guess.other_words = "has a virtual address";
-        guess.limit = "Or add the files of group_vars, each with -f.";
-    } else if (is_open && !has_vip && !has_time) {
-        guess.taken = "loadBalancer.kind=vip";
-        guess.other = "loadBalancer.kind=machine";
-        guess.taken_words = "has a virtual address";
-        guess.other_words = "is behind a load balancer on one machine";
-    } else if (has_vip && !has_time && has_catalog && ha_vip_spans_aws(design)) {
+    if (l->assumes_cloud_balancer) {
         guess.taken = "loadBalancer.kind=cloud";
+        guess.taken_words = "is behind a managed load balancer";
+        guess.limit = NULL;
+    }
+    if (l->unread_variables != NULL) {
         guess.other = "loadBalancer.failover=none";
-        guess.taken_words = "has an address that works in every zone";
         guess.other_words = "is reached at one node's address";
-    } else {
-        return;
+        guess.taken_words = sim_arena_printf(l->arena, "%s (nines cannot read %s)",
+                                             guess.taken_words, l->unread_variables);
     }
     ha_design_add_guess(design, guess);
+}
+
+/* A user who gives the failover time of a virtual IP has seen it move. The time in an
+ * installer's file is only that of a lease. */
+static void doubt_vip(const struct ha_layers *l, struct ha_design *design)
+{
+    const struct ha_yaml *time = ha_yaml_at(l->control_plane, "loadBalancer.failover");
+    const struct ha_guess guess = {.workload = design->vcluster.cp,
+                                   .taken = "loadBalancer.kind=cloud",
+                                   .other = "loadBalancer.failover=none",
+                                   .taken_words =
+                                       "has an address that works in every zone",
+                                   .other_words = "is reached at one node's address"};
+
+    if (time == NULL || (l->installed != NULL && !ha_is_from_set(time))) {
+        ha_design_add_guess(design, guess);
+    }
 }
 
 void ha_entrance_read(struct ha_layers *l, struct ha_design *design)
@@ -152,14 +163,9 @@ void ha_entrance_read(struct ha_layers *l, struct ha_design *design)
 
     design->host.entrance = NULL;
     ha_duties_add_notes(design, !ha_design_is_cluster(design));
-    if (ha_vip_spans_aws(design)) {
-        ha_design_warn_as(
-            design,
-            ha_brief(HA_NOTE_WARNING, HA_DECISIVE,
-                     "A virtual IP cannot move between AWS zones; use a cloud load "
-                     "balancer"),
-            "A virtual IP cannot move between AWS zones: add --set "
-            "loadBalancer.kind=cloud, or name your provider with --catalog");
+    if (l->assumes_cloud_balancer) {
+        ha_design_note_as(design, ha_assumed(HA_DECISIVE, "a cloud load balancer"),
+                          "a cloud load balancer is assumed (loadBalancer.kind)");
     }
     if (design->vcluster.address_moves.is_set &&
         ha_zones_in_use(&design->host, design->vcluster.cp->replicas) > 1) {
@@ -170,8 +176,12 @@ void ha_entrance_read(struct ha_layers *l, struct ha_design *design)
         ha_design_note_as(design, tag,
                           "the virtual IP needs one subnet for all zones, or BGP");
     }
-    if (design->vcluster.has_address) {
-        doubt_address(l, design);
+    if (!design->host.is_dedicated) {
+        ha_installed_doubt_servers(l, design);
+    } else if (l->doubts_address && design->vcluster.cp->replicas > 1) {
+        doubt_unknown(l, design);
+    } else if (ha_vip_spans_aws(design)) {
+        doubt_vip(l, design);
     }
     if (ha_yaml_count(list) == 0) {
         return;

@@ -21,6 +21,7 @@
 #include "models/design/node_duties.h"
 #include "models/design/node_edit.h"
 #include "models/readers/apps/app_objects.h"
+#include "models/readers/control_plane_balancer.h"
 #include "models/text/source_line.h"
 
 #define ETCD_KEYS "controlPlane.backingStore.etcd.deploy"
@@ -64,14 +65,15 @@ bool ha_host_is_cloudless(const struct ha_layers *l, const char *catalog)
 {
     const struct ha_yaml *pools = ha_yaml_get(l->host, "nodePools");
     const struct ha_yaml *all = pools != NULL ? pools : ha_yaml_get(l->host, "nodes");
+    bool lacks_limit = false;
 
     for (uint32_t i = 0; i < ha_yaml_count(all); i++) {
-        if (ha_yaml_get(ha_yaml_get(all->item[i], "labels"), HA_TYPE_LABEL) != NULL ||
-            ha_yaml_at(all->item[i], "capacity.pods") != NULL) {
+        if (ha_yaml_get(ha_yaml_get(all->item[i], "labels"), HA_TYPE_LABEL) != NULL) {
             return false;
         }
+        lacks_limit |= ha_yaml_at(all->item[i], "capacity.pods") == NULL;
     }
-    return all != NULL && l->nodes->n == 0 && catalog == NULL &&
+    return lacks_limit && l->nodes->n == 0 && catalog == NULL &&
            l->catalog_base == NULL && ha_yaml_get(l->host, "catalog") == NULL &&
            ha_yaml_get(l->host, "provider") == NULL;
 }
@@ -330,14 +332,31 @@ static void note_machines(struct ha_design *design)
         ha_design_note_as(design, ha_assumed(HA_DECISIVE, "%u zones", zones->n),
                           "%u zones are assumed (--zones)", zones->n);
     }
-    if (ha_yaml_is_null(kind)) {
+    if (ha_yaml_is_null(kind) &&
+        strcmp(ha_yaml_text_at(design->values, "loadBalancer.failover"), "none") != 0) {
         ha_design_note_as(
             design, ha_assumed(HA_DECISIVE, "a virtual IP as the load balancer"),
             "the load balancer is assumed to be a virtual IP that moves between the "
             "nodes; for a managed one, add --set loadBalancer.kind=cloud");
-    } else if (is_of_flags(kind)) {
-        ha_design_note_as(design, ha_assumed(HA_DECISIVE, "a cloud load balancer"),
-                          "a cloud load balancer is assumed (loadBalancer.kind)");
+    }
+}
+
+void ha_machines_note(const struct ha_layers *l, struct ha_design *design)
+{
+    const bool lists_machines =
+        design->host.is_dedicated || (l->installed != NULL && l->host_file != NULL &&
+                                      !l->request->is_about_capacity);
+
+    if (lists_machines && !ha_is_cloud(design->catalog.name)) {
+        ha_design_note_as(design, ha_assumed(HA_MAJOR, "nodes on separate hardware"),
+                          "each node is assumed to have its own hardware; virtual "
+                          "machines on one hypervisor would fail together");
+    }
+    if (l->has_single_nat && design->host.n_zones > 1) {
+        ha_design_warn(
+            design, "Private nodes reach the EKS API through one NAT gateway, so an "
+                    "outage of its zone cuts off all of them. That is not simulated: "
+                    "set vpc.nat.gateway to HighlyAvailable");
     }
 }
 

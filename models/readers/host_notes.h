@@ -25,11 +25,15 @@ int ha_host_add_notes(struct ha_design *design, const struct ha_design_request *
 bool ha_host_lacks_size(const struct ha_design *design);
 
 /* Does the input describe its own machines, without naming a cloud, an instance type or
- * a pod limit? They borrow the defaults of AWS then, but keep the kubelet's pod limit.
+ * all pod limits? They borrow the defaults of AWS then, but keep the kubelet's pod limit.
  * `catalog` is that of --catalog, or NULL. */
 bool ha_host_is_cloudless(const struct ha_layers *layers, const char *catalog);
 
 /* Returns true if a value, which may be NULL, was given with --set. */
 bool ha_is_from_set(const struct ha_yaml *value);
+
+/* Names what several machines may share without the simulation knowing it: a
+ * hypervisor, or a NAT gateway. */
+void ha_machines_note(const struct ha_layers *l, struct ha_design *design);
 
 #endif

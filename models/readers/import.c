@@ -6,11 +6,26 @@
  */
 #include "models/readers/import.h"
 
+#include <string.h>
+
 #include "models/design/field_tables.h"
 #include "models/readers/import_host.h"
 #include "models/readers/installed.h"
 #include "models/readers/known_kinds.h"
 #include "models/text/yaml_write.h"
+
+void ha_import_note(FILE *out, const char *note)
+{
+    while (note != NULL && *note != '\0') {
+        size_t n = strcspn(note, " ");
+
+        while (note[n] != '\0' && n + 1 + strcspn(note + n + 1, " ") < 86) {
+            n += 1 + strcspn(note + n + 1, " ");
+        }
+        fprintf(out, "# %.*s\n", (int)n, note);
+        note += n + (note[n] != '\0');
+    }
+}
 
 static int refuse(const struct ha_layers *l, struct sim_err *err)
 {

@@ -17,4 +17,7 @@
 int ha_import(struct ha_layers *layers, bool is_host, const char *release, FILE *out,
               struct sim_err *err);
 
+/* Writes the note of the layers, which may be NULL, as a YAML comment. */
+void ha_import_note(FILE *out, const char *note);
+
 #endif

@@ -22,7 +22,9 @@
 
 #include "models/design/node_edit.h"
 #include "models/design/storage_drivers.h"
+#include "models/readers/import.h"
 #include "models/readers/live_cluster.h"
+#include "models/readers/storage_doubts.h"
 #include "models/text/shown_values.h"
 #include "models/text/units.h"
 #include "sim/check.h"
@@ -468,6 +470,7 @@ static void put_class(struct importer *im, const struct ha_yaml *class)
         ha_yaml_get(ha_yaml_at(class, "metadata.annotations"),
                     "storageclass.kubernetes.io/is-default-class");
     const struct ha_yaml *parameters = part(class, "parameters", HA_YAML_MAP);
+    const char *spread = ha_ceph_spread(im->layers->manifests, parameters);
 
     fprintf(im->out, "  - name: %s\n    provisioner: %s\n",
             word(im, ha_yaml_text(ha_yaml_at(class, "metadata.name"), "")),
@@ -488,6 +491,9 @@ static void put_class(struct importer *im, const struct ha_yaml *class)
         fprintf(im->out, "%s      %s: %s\n", p == 0 ? "    parameters:\n" : "",
                 word(im, parameters->entry[p].key),
                 word(im, ha_yaml_text(parameters->entry[p].value, "")));
+    }
+    if (spread != NULL && ha_yaml_get(parameters, HA_CEPH_SPREAD) == NULL) {
+        fprintf(im->out, "      " HA_CEPH_SPREAD ": %s  # by its Ceph pools\n", spread);
     }
 }
 
@@ -525,19 +531,6 @@ static void put_budgets(struct importer *im)
             "# %u of %u PodDisruptionBudgets allow no eviction now: drains of their "
             "nodes wait.\n# nines simulates only the PDBs of its design.\n",
             n_blocking, n_budgets);
-    }
-}
-
-void ha_import_note(FILE *out, const char *note)
-{
-    while (note != NULL && *note != '\0') {
-        size_t n = strcspn(note, " ");
-
-        while (note[n] != '\0' && n + 1 + strcspn(note + n + 1, " ") < 86) {
-            n += 1 + strcspn(note + n + 1, " ");
-        }
-        fprintf(out, "# %.*s\n", (int)n, note);
-        note += n + (note[n] != '\0');
     }
 }
 

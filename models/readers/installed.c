@@ -218,18 +218,15 @@ int ha_installed_adopt(struct ha_layers *layers, bool is_host, struct sim_err *e
 }
 
 /* The other reading gives these servers the zones in turn. */
-void ha_installed_doubt_zones(const struct ha_layers *l, struct ha_design *design)
+static void doubt_zones(const struct ha_layers *l, struct ha_design *design,
+                        const struct ha_workload *client)
 {
     const struct ha_yaml *nodes = ha_yaml_get(l->host, "nodes");
     const struct ha_yaml *zones = ha_yaml_get(l->host, "zones");
-    struct ha_guess guess = {.taken_words = "has its host's servers in one zone",
+    struct ha_guess guess = {.workload = client,
+                             .taken_words = "has its host's servers in one zone",
                              .other_words = "has them spread over the zones"};
 
-    for (uint32_t i = 0; i < design->n_programs; i++) {
-        if (strcmp(design->program[i].behaviour, "leader") == 0) {
-            guess.workload = design->program[i].workload; /* may need the host's API */
-        }
-    }
     for (uint32_t i = 0, n = 0; ha_yaml_count(zones) > 1 && i < ha_yaml_count(nodes);
          i++) {
         const struct ha_yaml *zone = ha_yaml_get(nodes->item[i], "zone");
@@ -255,7 +252,38 @@ void ha_installed_doubt_zones(const struct ha_layers *l, struct ha_design *desig
                               : sim_arena_printf(l->arena, "%s,%s", guess.other, set);
         }
     }
-    if (guess.workload != NULL && guess.other != NULL) {
+    if (guess.other != NULL) {
         ha_design_add_guess(design, guess);
+    }
+}
+
+static void doubt_balancer(struct ha_design *design, const struct ha_workload *client)
+{
+    const struct ha_guess guess = {
+        .workload = client,
+        .taken = "host.apiLoadBalancer=vip",
+        .other = "host.apiLoadBalancer=machine",
+        .taken_words = "runs in a cluster whose API endpoint fails over",
+        .other_words = "runs in a cluster whose API is behind one machine",
+        .limit = "For a managed load balancer, add --set host.apiLoadBalancer=cloud."};
+
+    if (strcmp(ha_yaml_text_at(design->host_values, "apiLoadBalancer"), "unknown") ==
+        0) {
+        ha_design_add_guess(design, guess);
+    }
+}
+
+void ha_installed_doubt_servers(const struct ha_layers *l, struct ha_design *design)
+{
+    const struct ha_workload *client = NULL; /* It may need the host's API. */
+
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        if (strcmp(design->program[i].behaviour, "leader") == 0) {
+            client = design->program[i].workload;
+        }
+    }
+    if (client != NULL) {
+        doubt_zones(l, design, client);
+        doubt_balancer(design, client);
     }
 }

@@ -43,8 +43,10 @@ struct ha_installed *ha_installed_add(struct ha_layers *layers,
  */
 int ha_installed_adopt(struct ha_layers *layers, bool is_host, struct sim_err *err);
 
-/* Adds a doubt if the host's workers have several zones, and its servers name none. */
-void ha_installed_doubt_zones(const struct ha_layers *layers, struct ha_design *design);
+/* Adds a doubt if the host's workers have several zones, and its servers name none.
+ * Adds another if it is unknown whether the endpoint of the host's API fails over. */
+void ha_installed_doubt_servers(const struct ha_layers *layers,
+                                struct ha_design *design);
 
 /* Is it a file of Ansible's variables, and has the input an inventory to read it? */
 bool ha_is_inventory_vars(const struct ha_layers *layers, const struct ha_yaml *doc);

@@ -66,9 +66,13 @@ struct ha_layers {
     const char *chart_flag; /* --chart-version, or NULL; it wins over chart_version */
     bool is_rendered;       /* the values come from the Secret that the chart renders */
     const struct ha_yaml *store_endpoints; /* list, of Kamaji's DataStore; or NULL */
-    const struct ha_yaml *store; /* the Service of the external store; or NULL */
-    struct ha_yaml *owners;      /* map: the machine of each address (entrance.h) */
-    bool doubts_address;         /* the files do not show if the API's address moves */
+    const struct ha_yaml *store;  /* the Service of the external store; or NULL */
+    struct ha_yaml *owners;       /* map: the machine of each address (entrance.h) */
+    bool doubts_address;          /* the files do not show if the API's address moves */
+    const char *unread_variables; /* an inventory's file that may show it; or NULL */
+    bool assumes_cloud_balancer;  /* the input names no load balancer */
+    bool has_single_nat;          /* private nodes of EKS share one NAT gateway */
+    const char *why_one_server;   /* no server can join the running one; or NULL */
     /* Does an installer's etcd share machines with its API servers? Then the smaller of
      * the two groups has `n_unshared` machines to itself. */
     bool shares_machines;

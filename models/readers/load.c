@@ -31,6 +31,7 @@
 
 #include "models/design/catalog.h"
 #include "models/readers/control_plane.h"
+#include "models/readers/control_plane_balancer.h"
 #include "models/readers/control_plane_parts.h"
 #include "models/readers/control_plane_pods.h"
 #include "models/design/disks.h"
@@ -53,7 +54,6 @@
 #include "models/readers/folder.h"
 #include "models/readers/host_notes.h"
 #include "models/readers/hosted_pods.h"
-#include "models/readers/installed.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/live_cluster.h"
 #include "models/readers/other_host.h"
@@ -245,11 +245,10 @@ static int read_catalog(struct loader *ld)
     code = ha_catalog_read_builtin(ld->in.arena, name,
                                    ld->request->catalog == NULL ? named : NULL,
                                    &ld->design->catalog, ld->in.err);
-    if (code != 0) {
-        return code;
+    if (code == 0) {
+        apply_profile(ld);
     }
-    apply_profile(ld);
-    return 0;
+    return code;
 }
 
 /* Data of the user replace those of the disks, which replace those of the catalogue. */
@@ -382,6 +381,7 @@ static int finish_control_plane(struct loader *ld)
     if (code != 0) {
         return code;
     }
+    ha_balancer_settle(l);
     const struct ha_yaml *tree = ha_control_plane_complete(l->arena, l->control_plane);
     code = l->values->n > 0 ? complete_values(ld, NULL) : 0;
     design->user_values = l->values->n > 0 ? l->values : l->control_plane;
@@ -389,9 +389,7 @@ static int finish_control_plane(struct loader *ld)
     design->keys.document = l->control_plane;
     ha_fault_note(&code, ha_control_plane_expand(l, tree, ld->in.err), ld->in.err);
     ld->host = ha_host_complete(ld->in.arena, l->host);
-    if (code == 0) {
-        code = read_surroundings(ld);
-    }
+    code = code != 0 ? code : read_surroundings(ld);
     if (code == 0) {
         ha_control_plane_read(design, ld->release, l, tree);
         code = override_catalog(ld);
@@ -400,6 +398,7 @@ static int finish_control_plane(struct loader *ld)
     if (code == 0) {
         ha_control_plane_warn(design, l);
         ha_entrance_read(l, design);
+        ha_machines_note(l, design);
         code = ha_control_plane_list(design, ld->in.err);
     }
     return code;
@@ -429,7 +428,7 @@ static int read_existing(struct loader *ld)
 
     ha_design_note_large_pods(ld->design);
     ha_entrance_read(ld->layers, ld->design);
-    ha_installed_doubt_zones(ld->layers, ld->design);
+    ha_machines_note(ld->layers, ld->design);
     return code != 0 ? code : ha_bound_volumes_read(ld->layers, ld->design, ld->in.err);
 }
 

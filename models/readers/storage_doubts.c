@@ -5,7 +5,8 @@
  * readings: the storage tolerates the failure, or it fails as a whole.
  *
  * Even a known driver is doubted if the input speaks against it: the class ties all
- * volumes to one zone, or its Ceph pool has too few copies.
+ * volumes to one zone, or its Ceph pool has too few copies. A pool with its copies in
+ * three zones ends the doubt about a zone outage.
  *
  * A class that the input only names gets the doubt of the driver that its name reveals
  * (class_names.def). Any other name is an assumption, and no doubt. Manifests seldom
@@ -13,6 +14,7 @@
  */
 #include "models/readers/storage_doubts.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "models/design/claim_class.h"
@@ -43,36 +45,97 @@ static void doubt_name(struct ha_workload *w, const char *name, bool is_shared)
     }
 }
 
-/* With the failure domain "osd", all copies may lie on the disks of one node. */
-static void doubt_pool(struct ha_workload *w, const struct ha_yaml *pool)
-{
-    const char *size = ha_yaml_text_at(pool, "replicated.size");
+/* Where a Ceph pool keeps the copies of a volume. Wider spreads come later. */
+enum spread { ONE_NODE, NODES, ZONES, NO_POOL };
 
-    if (strcmp(size, "1") == 0 ||
-        strcmp(ha_yaml_text_at(pool, "failureDomain"), "osd") == 0) {
-        raise_doubt(w, HA_DOUBT_UNKNOWN);
-    } else if (strcmp(size, "2") == 0) {
-        raise_doubt(w, HA_DOUBT_TWO_COPIES);
+static const char *const spread_words[] = {"one-node", "nodes", "zones", NULL};
+
+/* With the failure domain "osd", all copies may lie on the disks of one node. */
+static enum spread spread_of(const struct ha_yaml *pool)
+{
+    const char *domain = ha_yaml_text_at(pool, "failureDomain");
+    int64_t size = 0;
+
+    if (pool == NULL) {
+        return NO_POOL;
     }
+    (void)ha_yaml_int(ha_yaml_at(pool, "replicated.size"), &size);
+    if (size == 1 || strcmp(domain, "osd") == 0) {
+        return ONE_NODE;
+    }
+    return size >= 3 && strcmp(domain, "zone") == 0 ? ZONES : NODES;
 }
 
-/* Judges the pools of Rook that the parameters of a class name. */
-static void doubt_pools(const struct ha_design *design, struct ha_workload *w,
-                        const struct ha_yaml *parameters)
+static enum spread narrower(enum spread a, enum spread b)
 {
-    const char *name = ha_yaml_text(ha_yaml_get(parameters, "fsName"),
-                                    ha_yaml_text_at(parameters, "pool"));
+    return a < b ? a : b;
+}
 
-    for (uint32_t i = 0; name[0] != '\0' && i < ha_yaml_count(design->manifests); i++) {
-        const struct ha_yaml *object = design->manifests->item[i];
-        const struct ha_yaml *data = ha_yaml_at(object, "spec.dataPools");
+/* Rook calls a data pool FILESYSTEM-NAME, or FILESYSTEM-dataINDEX without a name. */
+static bool is_called(const struct ha_yaml *pool, uint32_t index, const char *suffix)
+{
+    char numbered[24];
 
-        if (strcmp(ha_app_name(object), name) == 0) {
-            doubt_pool(w, ha_yaml_count(data) > 0 ? data->item[0]
-                                                  : ha_yaml_get(object, "spec"));
-            doubt_pool(w, ha_yaml_at(object, "spec.metadataPool"));
+    snprintf(numbered, sizeof(numbered), "data%u", index);
+    return strcmp(suffix, ha_yaml_text(ha_yaml_get(pool, "name"), numbered)) == 0;
+}
+
+/* A file needs the metadata pool, the first data pool, and the pool of its class. */
+static enum spread spread_of_files(const struct ha_yaml *system, const char *pool)
+{
+    const struct ha_yaml *data = ha_yaml_at(system, "spec.dataPools");
+    const char *suffix = pool + strnlen(pool, strlen(ha_app_name(system)) + 1);
+    enum spread least = spread_of(ha_yaml_at(system, "spec.metadataPool"));
+
+    for (uint32_t i = 0; i < ha_yaml_count(data); i++) {
+        if (i == 0 || is_called(data->item[i], i, suffix)) {
+            least = narrower(least, spread_of(data->item[i]));
         }
     }
+    return least;
+}
+
+const char *ha_ceph_spread(const struct ha_yaml *objects,
+                           const struct ha_yaml *parameters)
+{
+    const char *pool = ha_yaml_text_at(parameters, "pool");
+    const char *data_pool = ha_yaml_text(ha_yaml_get(parameters, "dataPool"), pool);
+    const char *system = ha_yaml_text_at(parameters, "fsName");
+    const bool names_any = pool[0] != '\0' || system[0] != '\0';
+    enum spread least = NO_POOL;
+
+    for (uint32_t i = 0; names_any && i < ha_yaml_count(objects); i++) {
+        const struct ha_yaml *object = objects->item[i];
+        const char *name = ha_app_name(object);
+
+        if (ha_app_is(object, "CephFilesystem") && strcmp(name, system) == 0) {
+            least = narrower(least, spread_of_files(object, pool));
+        } else if (ha_app_is(object, "CephBlockPool") &&
+                   (strcmp(name, pool) == 0 || strcmp(name, data_pool) == 0)) {
+            least = narrower(least, spread_of(ha_yaml_get(object, "spec")));
+        }
+    }
+    return spread_words[least];
+}
+
+/* Corrects the doubt about a driver by what the input says about its Ceph pools. */
+static enum ha_storage_doubt with_pools(const struct ha_design *design,
+                                        enum ha_storage_doubt doubt,
+                                        const struct ha_yaml *parameters)
+{
+    const char *spread = ha_ceph_spread(design->manifests, parameters);
+
+    if (spread == NULL) {
+        spread = ha_yaml_text_at(parameters, HA_CEPH_SPREAD);
+    }
+    if (strcmp(spread, spread_words[ONE_NODE]) == 0 && doubt < HA_DOUBT_UNKNOWN) {
+        return HA_DOUBT_UNKNOWN;
+    }
+    if (strcmp(spread, spread_words[ZONES]) == 0 && doubt == HA_DOUBT_TWO_IN_ZONE &&
+        design->host.n_zones >= 3) {
+        return HA_DOUBT_TWO_COPIES;
+    }
+    return doubt;
 }
 
 /* Does the class make all its volumes in one zone, wherever their pods run? Sources:
@@ -111,11 +174,12 @@ void ha_doubt_class(const struct ha_design *design, struct ha_workload *w,
         doubt_name(w, class->name, is_shared);
     } else if (is_described && !class->is_vouched &&
                strcmp(class->name, "networkVolume") != 0) {
+        const struct ha_yaml *parameters = ha_yaml_get(class->object, "parameters");
+        const enum ha_storage_doubt doubt = ha_driver_doubt(
+            ha_yaml_text_at(class->object, "provisioner"), parameters, is_shared);
+
         raise_doubt(w, is_tied_to_zone(class) ? HA_DOUBT_ONE_ZONE : HA_DOUBT_NONE);
-        doubt_pools(design, w, ha_yaml_get(class->object, "parameters"));
-        raise_doubt(w, ha_driver_doubt(ha_yaml_text_at(class->object, "provisioner"),
-                                       ha_yaml_get(class->object, "parameters"),
-                                       is_shared));
+        raise_doubt(w, with_pools(design, doubt, parameters));
     }
 }
 
@@ -161,8 +225,7 @@ void ha_doubt_volume(struct ha_design *design, struct ha_workload *w,
 
         if (is_storage &&
             (doubt == HA_DOUBT_NFS || class == NULL || !class->is_vouched)) {
-            raise_doubt(w, doubt);
-            doubt_pools(design, w, parameters);
+            raise_doubt(w, with_pools(design, doubt, parameters));
         }
     }
 }

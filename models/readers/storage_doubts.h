@@ -22,4 +22,12 @@ void ha_doubt_volume(struct ha_design *design, struct ha_workload *w,
  * unless host.nfsServer has settled it. */
 void ha_doubt_storage(struct ha_design *design, const char *service);
 
+/* A host file has no Ceph pools, so this parameter of a class keeps their spread. */
+#define HA_CEPH_SPREAD "nines/copies-on"
+
+/* Returns where the Rook pools of a class keep their copies: "one-node", "nodes" or
+ * "zones". Returns NULL if the objects have no pool that the parameters name. */
+const char *ha_ceph_spread(const struct ha_yaml *objects,
+                           const struct ha_yaml *parameters);
+
 #endif

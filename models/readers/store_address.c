@@ -11,6 +11,9 @@
  * input has the Service: with --set, any text may stand in for a secret address. The
  * address of a database may also be in the Secret of a connector.
  *
+ * An address without a host, such as <hidden>, may stand for any store. It is a doubt if
+ * the input holds a store of the right kind.
+ *
  * Nearly every DataStore of Kamaji is a Service. So it is in doubt only if the input
  * has a part of it, or if its address leads to one pod. Of the endpoints of a SQL
  * database, Kamaji uses only the first (internal/datastore/postgresql.go, mysql.go).
@@ -39,6 +42,8 @@
 
 #define LABEL_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789-"
 #define MOST_LABELS      4 /* POD.SERVICE.NAMESPACE.svc */
+#define SQL_WORDS                                                                      \
+    "postgres|postgresql|spilo|patroni|stackgres|mysql|mariadb|pxc|xtradb|pg"
 
 #define TEXT(...) sim_arena_printf(&design->arena, __VA_ARGS__)
 
@@ -294,6 +299,51 @@ static bool settle_on_nodes(const struct ha_layers *l, struct ha_design *design,
     return true;
 }
 
+/* Does the object run a store of this kind, by its images or by its operator's API? */
+static bool runs_store(const struct ha_yaml *object, bool is_etcd)
+{
+    const char *words = is_etcd ? "etcd" : SQL_WORDS;
+    const struct ha_yaml *all = ha_yaml_at(object, "spec.template.spec.containers");
+
+    for (uint32_t i = 0; ha_app_is_workload(object) && i < ha_yaml_count(all); i++) {
+        if (ha_has_word(ha_yaml_text_at(all->item[i], "image"), words)) {
+            return true;
+        }
+    }
+    return ha_has_word(ha_yaml_text_at(object, "apiVersion"), words) ||
+           ha_has_word(ha_yaml_text_at(object, "kind"), words);
+}
+
+static void doubt_masked(const struct ha_layers *l, struct ha_design *design,
+                         const struct ha_yaml *address)
+{
+    const char *host = from_first_host(l->arena, ha_yaml_text(address, ""));
+    const bool has_host = host[strcspn(host, ".[/")] == '.' || host[0] == '[';
+
+    if (has_host || l->api != NULL || ha_application_is_inside(l)) {
+        return;
+    }
+    for (uint32_t i = 0; i < l->manifests->n; i++) {
+        const struct ha_yaml *object = l->manifests->item[i];
+
+        if (runs_store(object, design->vcluster.store->is_etcd)) {
+            const struct ha_guess guess = {
+                .workload = design->vcluster.cp,
+                .taken = "host.outside=perfect",
+                .taken_words =
+                    TEXT("has its store outside the cluster, although the input has "
+                         "the %.40s %.63s",
+                         ha_yaml_text_at(object, "kind"), ha_app_name(object)),
+                .other_words = "needs other pods",
+                .flag =
+                    "the store's address with its real host (any password will do)"};
+
+            ha_design_add_guess(design, guess);
+            return;
+        }
+    }
+}
+
 static void settle_store(const struct ha_layers *layers, struct ha_design *design,
                          struct ha_extra *assumed)
 {
@@ -335,6 +385,8 @@ static void settle_store(const struct ha_layers *layers, struct ha_design *desig
         add_doubt(design,
                   "reaches its whole store, although it uses the address of one member",
                   NULL);
+    } else if (service == NULL) {
+        doubt_masked(layers, design, written);
     }
 }
 

@@ -92,9 +92,9 @@ struct ha_recovery ha_recovery_of(const struct ha_regions *regions,
     const bool is_restore = to->role == HA_ROLE_COLD ||
                             (design != NULL && ha_design_lone_store(design) != NULL);
     struct sim_dist restore;
-    /* The start of a cold region includes the restore. */
+    /* The start of a cold region or a standby includes the restore. */
     const bool adds_restore =
-        is_restore && to->role != HA_ROLE_COLD &&
+        is_restore && to->role != HA_ROLE_COLD && to->role != HA_ROLE_STANDBY &&
         ha_catalog_duration(&design->catalog, HA_PARAM_RESTORE_EVENT_DURATION,
                             &restore);
 

@@ -100,10 +100,12 @@ static struct sim_dist read_time(struct ha_reader *in, const struct ha_yaml *map
                          : sim_dist_deterministic(max_s);
 }
 
+/* A standby whose store cannot be replicated must restore it before it serves. */
 static void read_roles(struct settler *s)
 {
     static const char *const words[] = {"active", "standby", "pilot light", "cold"};
     struct ha_regions *all = s->all;
+    const struct ha_design *design = all->region[0].design;
 
     for (uint32_t r = 0; r < all->n; r++) {
         struct ha_region *region = &all->region[r];
@@ -113,7 +115,11 @@ static void read_roles(struct settler *s)
         append(s, &all->about, TEXT("%s %s", region->name, words[region->role]));
         all->actives |= (uint8_t)((region->role == HA_ROLE_ACTIVE ? 1U : 0U) << r);
         region->start = NO_TIME;
-        if (region->role >= HA_ROLE_PILOT) {
+        if (region->role == HA_ROLE_STANDBY && design != NULL &&
+            ha_design_lone_store(design) != NULL) {
+            (void)ha_catalog_duration(&design->catalog, HA_PARAM_RESTORE_EVENT_DURATION,
+                                      &region->start);
+        } else if (region->role >= HA_ROLE_PILOT) {
             region->start =
                 read_time(&s->in, region->item, "start",
                           is_cold ? sim_dist_deterministic(COLD_S)
@@ -270,7 +276,16 @@ static void write_note(struct settler *s)
     struct ha_notes *notes = &s->all->notes;
     struct sim_arena *arena = s->in.arena;
 
-    if (store != NULL && has_role(all, HA_ROLE_ACTIVE, HA_ROLE_PILOT)) {
+    if (store != NULL && has_role(all, HA_ROLE_STANDBY, HA_ROLE_STANDBY)) {
+        ha_notes_add(
+            notes, arena,
+            ha_assumed(HA_DECISIVE, "the standby restores %s from a backup", store),
+            "%s cannot be replicated to another cluster, so the standby restores it "
+            "from a backup",
+            store);
+    }
+    if (store != NULL && (has_role(all, HA_ROLE_ACTIVE, HA_ROLE_ACTIVE) ||
+                          has_role(all, HA_ROLE_PILOT, HA_ROLE_PILOT))) {
         ha_notes_add(
             notes, arena,
             ha_assumed(HA_DECISIVE,

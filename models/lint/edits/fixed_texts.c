@@ -138,8 +138,8 @@ static int refuse_old_layout(struct sim_err *err)
         err, SIM_ERR_INPUT,
         "the fixes use keys of chart 0.20 and later, and these values are older");
 
-    sim_err_hint(err,
-                 "convert them first: vcluster convert config --distro NAME -f FILE");
+    sim_err_hint(err, "convert them first, with the vCluster CLI 0.31: vcluster "
+                      "convert config --distro NAME -f FILE");
     return rc;
 }
 

@@ -2,6 +2,7 @@
 /* Clients that know one of three servers lose the API with it (rancher/rke issue 381).
  * The fix only describes the cure, which is a virtual address or a load balancer. */
 #include "models/lint/lint_pods.h"
+#include "models/readers/control_plane_balancer.h"
 
 #define FAILOVER "loadBalancer.failover"
 
@@ -19,5 +20,9 @@ void ha_lint_fixed_address(struct ha_lint *lint)
         "that node: use a virtual address, such as kube-vip, or a load balancer",
         vc->cp->replicas);
     ha_lint_fix(lint, FAILOVER "=null");
+    if (ha_is_cloud(lint->design->catalog.name) &&
+        ha_lint_written(lint, "loadBalancer.vip") == NULL) {
+        ha_lint_fix(lint, "loadBalancer.kind=cloud");
+    }
     ha_lint_needs(lint, HA_FIX_HOST, NULL);
 }

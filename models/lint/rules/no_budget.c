@@ -3,6 +3,7 @@
  * fix adds an object. */
 #include <string.h>
 
+#include "models/design/reading_words.h"
 #include "models/lint/lint_budgets.h"
 #include "models/lint/seating.h"
 #include "models/lint/stuck_drain.h"
@@ -13,6 +14,7 @@
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/apps/app_owners.h"
 #include "models/text/file.h"
+#include "models/text/shown_values.h"
 
 #define FIRST_CHART_WITH_BUDGET 31
 #define WHY                                                                            \
@@ -150,6 +152,24 @@ static const struct ha_guess *open_guess(const struct ha_design *design,
     return NULL;
 }
 
+/* Patroni answers these paths only on the primary (its manual, "Patroni REST API"). */
+static bool is_ready_only_as_leader(const struct ha_lint *lint,
+                                    const struct ha_lint_pods *pods)
+{
+    const struct ha_yaml *all = ha_yaml_get(pods->spec, "containers");
+
+    for (uint32_t i = 0; i < ha_yaml_count(all); i++) {
+        const char *path = ha_yaml_text_at(all->item[i], "readinessProbe.httpGet.path");
+
+        if (ha_piece_is((struct ha_piece){path, strcspn(path, "?")},
+                        "/master|/primary|/leader|/read-write")) {
+            return strcmp(ha_main_program(lint->design, pods->workload)->behaviour,
+                          "leader") == 0;
+        }
+    }
+    return false;
+}
+
 static void check_manifest(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const struct ha_guess *guess = open_guess(lint->design, pods->workload);
@@ -176,6 +196,11 @@ static void check_manifest(struct ha_lint *lint, const struct ha_lint_pods *pods
             "unknown whether one protects %s: add the output of kubectl get pdb "
             "-A -o yaml with -f",
             pods->title);
+    } else if (is_ready_only_as_leader(lint, pods)) {
+        ha_lint_add(lint, pods->path,
+                    WHY "; only its leader passes the readiness probe, so a PDB would "
+                        "block drains: first let the standbys become Ready",
+                    pods->title);
     } else if (guess != NULL) {
         ha_lint_add(
             lint, pods->path,
@@ -188,7 +213,8 @@ static void check_manifest(struct ha_lint *lint, const struct ha_lint_pods *pods
 
 /* A namespace has one vCluster, so the label `app` is enough. The release and the
  * namespace are written only if the input gives them. */
-static void fix_etcd(struct ha_lint *lint, struct ha_lint_finding *f, const char *key)
+static void fix_beside(struct ha_lint *lint, struct ha_lint_finding *f, const char *key,
+                       const char *suffix)
 {
     const struct ha_design *design = lint->design;
     const char *space = "";
@@ -201,7 +227,7 @@ static void fix_etcd(struct ha_lint *lint, struct ha_lint_finding *f, const char
         space = HA_LINT_TEXT(lint, "  namespace: \"%s\"\n", design->namespace_name);
     }
     ha_lint_fix(lint, "%s.spec.maxUnavailable=1", key);
-    ha_lint_fix(lint, "%s.spec.selector.matchLabels.app=vcluster-etcd", key);
+    ha_lint_fix(lint, "%s.spec.selector.matchLabels.app=vcluster%s", key, suffix);
     if (design->is_release_given) {
         ha_lint_fix(lint, "%s.spec.selector.matchLabels.release=%s", key,
                     HA_LINT_STRING(lint, design->release));
@@ -211,10 +237,10 @@ static void fix_etcd(struct ha_lint *lint, struct ha_lint_finding *f, const char
     f->manifest = HA_LINT_TEXT(
         lint,
         "# Apply this in the vCluster's namespace, and give it to nines with -f.\n"
-        "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: %s-etcd\n"
+        "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: %s%s\n"
         "%sspec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n"
-        "      app: vcluster-etcd\n%s",
-        design->vcluster.name, space, release);
+        "      app: vcluster%s\n%s",
+        design->vcluster.name, suffix, space, suffix, release);
 }
 
 /* The chart has no value for this budget, so the user applies it beside the release. A
@@ -227,8 +253,11 @@ static void check_etcd(struct ha_lint *lint, const struct ha_lint_pods *pods)
         design->has_target_namespace
             ? HA_LINT_TEXT(lint, "%s/%s", design->namespace_name, design->vcluster.name)
             : design->vcluster.name;
-    const char *key = HA_LINT_TEXT(lint, "PodDisruptionBudget/%s-etcd",
-                                   ha_escaped_key(lint->arena, name));
+    const char *suffix = pods->is_api ? "" : "-etcd";
+    const char *key = HA_LINT_TEXT(lint, "PodDisruptionBudget/%s%s",
+                                   ha_escaped_key(lint->arena, name), suffix);
+    const char *lack = pods->is_api ? "the chart can make one from 0.31 on"
+                                    : "the chart has none for them";
     const bool hangs =
         !w->has_volume ||
         ha_find_stuck_drain(lint, UINT32_C(1) << w->index, 1).node != NULL;
@@ -236,7 +265,7 @@ static void check_etcd(struct ha_lint *lint, const struct ha_lint_pods *pods)
     ha_lint_add(lint, pods->replicas, WHY "; %s", pods->title,
                 hangs ? "but with one, drains would hang, because an evicted member "
                         "could not return"
-                      : "the chart has none for them");
+                      : lack);
     if (lint->n_dropped > 0) {
         return;
     }
@@ -244,9 +273,9 @@ static void check_etcd(struct ha_lint *lint, const struct ha_lint_pods *pods)
 
     /* No key of the values can correct it, so it fails --strict only where nodes
      * are known to be drained in parallel. */
-    f->is_note = lint->design->host.drain_batch <= 1;
+    f->is_note = !pods->is_api && lint->design->host.drain_batch <= 1;
     if (!hangs && pods->spare > 0 && ha_lint_written(lint, key) == NULL) {
-        fix_etcd(lint, f, key);
+        fix_beside(lint, f, key, suffix);
     }
 }
 
@@ -262,6 +291,8 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         ha_lint_budget_of(lint, pods).pdb != NULL) {
         return;
     }
+    const bool is_old =
+        HA_CHART_MINOR(lint->design->chart_version) < FIRST_CHART_WITH_BUDGET;
     const bool has_fix = pods->form == HA_LINT_MANIFEST
                              ? !is_of_cluster_info(lint, pods->workload->object)
                              : pods->form == HA_LINT_VALUES && pods->is_api;
@@ -275,11 +306,12 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
             pods->title);
     } else if (pods->form == HA_LINT_MANIFEST) {
         check_manifest(lint, pods);
-    } else if (pods->form == HA_LINT_VALUES && !pods->is_api) {
+    } else if (pods->form == HA_LINT_VALUES &&
+               (!pods->is_api || (is_old && pods->quorum != NULL))) {
         check_etcd(lint, pods);
     } else if (pods->form != HA_LINT_VALUES || !pods->is_api) {
         return;
-    } else if (HA_CHART_MINOR(lint->design->chart_version) < FIRST_CHART_WITH_BUDGET) {
+    } else if (is_old) {
         ha_lint_add(lint, HA_LINT_PDB ".enabled",
                     WHY "; the chart can make one from 0.31 on: upgrade, or apply your "
                         "own",

@@ -28,6 +28,7 @@
 #include "models/design/object_keys.h"
 #include "models/design/reading_words.h"
 #include "models/readers/apps/app_accounts.h"
+#include "models/readers/apps/app_purpose.h"
 #include "models/readers/apps/app_settings.h"
 #include "sim/check.h"
 
@@ -117,7 +118,12 @@ static struct ha_guess guess_pods(struct ha_app *app, const struct ha_app_part *
         guess.taken_words =
             TEXT("needs any one pod (although nothing is seen to %s)", missing);
     }
-    if (may_need_all && n - spare > n / 2 + 1) {
+    /* These never vote. The setting must fit every size of a comparison. */
+    if (is_separate && ha_app_runs(part, "postgres|postgresql|redis|valkey|mysql")) {
+        guess.majority = NULL;
+        guess.other = setting(app, name, "needs=all");
+        guess.other_words = "needs every pod";
+    } else if (may_need_all && n - spare > n / 2 + 1) {
         guess.other = setting(app, name, TEXT("needs=%u", n - spare));
         guess.other_words =
             spare == 0 ? "needs every pod" : TEXT("needs %u pods", n - spare);

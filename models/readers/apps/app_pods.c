@@ -176,8 +176,11 @@ static void use_named_claim(struct ha_app *app, struct ha_app_part *part,
                    &app->in, volume,
                    "the %u pods of %.60s share a claim that only one node can mount",
                    w->replicas, w->name)) {
-        sim_err_hint(app->in.err, "use 1 replica, a claim with ReadWriteMany, or a "
-                                  "StatefulSet with volumeClaimTemplates");
+        sim_err_hint(app->in.err,
+                     "use 1 replica, %sor a StatefulSet with volumeClaimTemplates",
+                     (part->traits & HA_PRODUCT_HOLDS_STATE) != 0
+                         ? ""
+                         : "a claim with ReadWriteMany, ");
     }
 }
 

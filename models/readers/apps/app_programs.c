@@ -374,6 +374,10 @@ static void read_needs(struct ha_app *app, const struct ha_app_part *part,
     const uint32_t n = part->workload.replicas;
     const uint32_t least = behaves(part, "quorum") ? n / 2 + 1 : 1;
 
+    if (behaves(part, "replicas") && strcmp(ha_yaml_text(given, ""), "all") == 0) {
+        program->needed = n;
+        return;
+    }
     program->needed =
         (uint32_t)ha_read_int(&app->in, given, "", program->needed, 1, UINT16_MAX);
     if (program->needed == 0 || (program->needed >= least && program->needed <= n)) {

@@ -67,9 +67,11 @@ static void note_programs(struct ha_app *app)
         }
     }
     if (n > 0) {
-        ha_design_note_as(
-            design, ha_assumed(HA_MAJOR, "1 pod is enough for %s", assumed),
-            "no known product runs in %s, so 1 pod is assumed to be enough", assumed);
+        ha_design_note_as(design,
+                          ha_assumed(HA_MAJOR, "1 pod is enough for %s", assumed),
+                          "nothing says how many pods must run in %s, so 1 pod is "
+                          "assumed to be enough",
+                          assumed);
     }
 }
 

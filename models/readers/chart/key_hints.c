@@ -51,7 +51,7 @@ static bool hint_at_release(const struct ha_chart *chart,
     } else if (ha_is_old_key(path)) {
         sim_err_hint(err,
                      "%s%svalues from before 0.20 need --chart-version 0.19, or "
-                     "vcluster convert config",
+                     "vcluster convert config (CLI 0.31)",
                      now != NULL ? now : "", stop);
     } else if (now != NULL) {
         sim_err_hint(err, "%s", now);

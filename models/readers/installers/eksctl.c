@@ -18,6 +18,7 @@
 #include "models/design/node_edit.h"
 #include "models/readers/forms.h"
 #include "models/readers/installers/draft.h"
+#include "models/readers/installers/eksctl_nat.h"
 #include "models/readers/known_kinds.h"
 #include "models/text/shown_values.h"
 #include "models/text/yaml_embedded.h"
@@ -570,6 +571,10 @@ int ha_form_eksctl_read(struct ha_layers *layers, const struct ha_yaml *doc,
 
         for (uint32_t i = 0; groups != NULL && i < groups->n && e.d.in.code == 0; i++) {
             add_group(&e, groups->item[i], is_managed);
+            if (ha_eksctl_needs_single_nat(doc, groups->item[i])) {
+                layers->has_single_nat = true;
+                ha_draft_assume(&e.d, "the single NAT gateway never fails");
+            }
         }
     }
     keep_empty_pools(&e);

@@ -20,6 +20,13 @@ enum role { WORKER, CONTROLLER, BOTH, SINGLE };
 static const char *const roles[] = {"worker", "controller", "controller+worker",
                                     "single", NULL};
 
+static const char is_single[] =
+    "No node can join a k0s controller with the role single. Create a new cluster on "
+    "etcd with the role controller+worker, and move the workloads to it.";
+static const char has_sqlite[] =
+    "No controller can join a k0s cluster on SQLite. Create a new cluster with the "
+    "storage type etcd, and move the workloads to it.";
+
 static const char *name_of(struct ha_draft *d, const struct ha_yaml *host, uint32_t i)
 {
     static const char *const paths[] = {"hostname", "ssh.address", "openSSH.address",
@@ -86,9 +93,8 @@ static void add_host(struct ha_draft *d, struct ha_machines *all,
         strcmp(ha_yaml_text_at(host, "os"), "windows") == 0) {
         ha_draft_add_label(d, machine->node, "kubernetes.io/os", "windows");
     }
-    if (role == SINGLE && !d->cluster->is_host) {
-        ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "etcd in place of SQLite"),
-                           "one etcd member in place of SQLite");
+    if (role == SINGLE || has_flag(flags, "single")) {
+        d->layers->why_one_server = is_single;
     }
 }
 
@@ -115,16 +121,20 @@ static void read_store(struct ha_draft *d, struct ha_machines *all,
         ha_read_list(&d->in, config, "storage.etcd.externalCluster.endpoints");
     const char *source =
         ha_yaml_text(ha_yaml_at(config, "storage.kine.dataSource"), "");
+    const bool has_single_role = d->layers->why_one_server == is_single;
+    const bool is_alone = ha_machines_count_control(all) == 1;
 
     all->n_external_etcd = members != NULL ? members->n : 0;
-    if (strcmp(ha_yaml_text(type, ""), "kine") != 0) {
+    if (strcmp(ha_yaml_text(type, has_single_role && is_alone ? "kine" : "etcd"),
+               "kine") != 0) {
         return;
     }
-    if (ha_machines_count_control(all) == 1 &&
+    if (is_alone &&
         (source[0] == '\0' || strncmp(source, "sqlite", strlen("sqlite")) == 0)) {
+        d->layers->why_one_server = has_single_role ? is_single : has_sqlite;
         ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "etcd in place of SQLite"),
                            "one etcd member in place of SQLite");
-    } else if (ha_read_fail(&d->in, type,
+    } else if (ha_read_fail(&d->in, type != NULL ? type : config,
                             "nines does not simulate k0s on an external database")) {
         sim_err_hint(d->in.err, "for the same machines with etcd, write type: etcd");
     }

@@ -18,6 +18,7 @@
 #include "models/readers/forms.h"
 #include "models/readers/installers/capi_workers.h"
 #include "models/readers/installers/component_flags.h"
+#include "models/readers/installers/draft_endpoint.h"
 #include "models/readers/known_kinds.h"
 #include "models/text/shown_values.h"
 #include "sim/check.h"
@@ -259,26 +260,56 @@ static bool has_health_check(const struct capi *c)
     return false;
 }
 
-static bool has_kube_vip(struct capi *c)
+/* Returns the item of `files` with the manifest of kube-vip, or NULL. */
+static const struct ha_yaml *find_kube_vip(struct capi *c)
 {
     const struct ha_yaml *files =
         ha_read_list(&c->d.in, c->spec, "kubeadmConfigSpec.files");
+    const struct ha_yaml *found = NULL;
 
     for (uint32_t i = 0; files != NULL && i < files->n; i++) {
-        if (strstr(ha_yaml_text_at(files->item[i], "path"), "kube-vip") != NULL) {
-            return true;
+        const char *path = ha_yaml_text_at(files->item[i], "path");
+
+        if (strstr(path, "kube-vip") != NULL &&
+            (found == NULL || strstr(path, "/manifests/") != NULL)) {
+            found = files->item[i];
         }
     }
-    return false;
+    return found;
+}
+
+/* Returns a variable of the static Pod in a file, or else `usual`. */
+static const char *pod_variable(struct capi *c, const struct ha_yaml *file,
+                                const char *name, const char *usual)
+{
+    const struct ha_yaml *content = ha_yaml_get(file, "content");
+    const char *text = ha_yaml_text(content, NULL) != NULL ? content->written : "";
+    struct ha_docs docs;
+
+    if (ha_docs_parse(c->d.in.arena, "kube-vip", text, strlen(text), &docs, NULL) !=
+            0 ||
+        docs.n == 0) {
+        return usual;
+    }
+    const struct ha_yaml *all = ha_yaml_at(docs.doc[0], "spec.containers");
+    const struct ha_yaml *env =
+        ha_yaml_count(all) > 0 ? ha_yaml_get(all->item[0], "env") : NULL;
+
+    for (uint32_t i = 0; env != NULL && i < ha_yaml_count(env); i++) {
+        if (strcmp(ha_yaml_text_at(env->item[i], "name"), name) == 0) {
+            return ha_yaml_text_at(env->item[i], "value");
+        }
+    }
+    return usual;
 }
 
 /* The keys of the providers for Hetzner, IBM, OpenStack, OCI and DigitalOcean. */
 static bool has_balancer(struct capi *c)
 {
-    static const char *const paths[] = {"spec.controlPlaneLoadBalancer",
-                                        "spec.apiServerLoadBalancer",
-                                        "spec.networkSpec.apiServerLoadBalancer",
-                                        "spec.network.apiServerLoadBalancers"};
+    static const char *const paths[] = {
+        "spec.controlPlaneLoadBalancer", "spec.apiServerLoadBalancer",
+        "spec.apiServer.managedLoadBalancer", "spec.networkSpec.apiServerLoadBalancer",
+        "spec.network.apiServerLoadBalancers"};
     const struct ha_yaml *infra = find_infrastructure(c);
 
     for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++) {
@@ -289,6 +320,27 @@ static bool has_balancer(struct capi *c)
         }
     }
     return false;
+}
+
+static void read_endpoint(struct capi *c, int64_t n_servers)
+{
+    struct ha_draft *d = &c->d;
+    const struct ha_yaml *vip = find_kube_vip(c);
+    const bool is_managed = c->catalog != NULL || has_balancer(c);
+
+    if (!is_managed && vip == NULL) {
+        ha_draft_doubt_endpoint(d, n_servers);
+    } else if (d->cluster->is_host) {
+        return;
+    } else if (is_managed) {
+        ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "loadBalancer"), "kind",
+                     "cloud", NULL);
+    } else {
+        const char *lease = pod_variable(c, vip, "vip_leaseduration", "");
+        const char *retry = pod_variable(c, vip, "vip_retryperiod", "2");
+
+        ha_draft_set_vip(d, ha_kube_vip_failover_s(d, lease, retry));
+    }
 }
 
 static void fill_control_plane(struct capi *c)
@@ -313,16 +365,14 @@ static void fill_control_plane(struct capi *c)
                                "3 members of the external etcd (--set etcd.members=N)");
         }
     }
-    const bool is_managed = c->catalog != NULL || has_balancer(c);
-
-    if (is_managed || has_kube_vip(c)) {
-        ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "loadBalancer"), "kind",
-                     is_managed ? "cloud" : "vip", NULL);
-    } else {
-        d->layers->doubts_address = !ha_draft_is_overridden(d, "loadBalancer.failover");
-    }
-    /* Machines of the three large clouds are not lost for good. */
-    if (c->catalog == NULL && has_health_check(c)) {
+    read_endpoint(c, ha_draft_count_servers(d));
+    ha_draft_assume_as(
+        d, ha_assumed(HA_MAJOR, "in-place upgrades (Cluster API adds a machine first)"),
+        "in-place upgrades; Cluster API adds a new machine first, so "
+        "its upgrades cause less downtime");
+    /* Machines of the three large clouds are not lost for good. Cluster API never
+     * remediates the only server. */
+    if (c->catalog == NULL && has_health_check(c) && ha_draft_count_servers(d) > 1) {
         ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "replacement"), "by",
                      "automatic", NULL);
     }
@@ -371,6 +421,7 @@ static void add_servers(struct capi *c)
     name_removed_taint(d, KUBEADM "initConfiguration.nodeRegistration.taints");
     name_removed_taint(d, KUBEADM "joinConfiguration.nodeRegistration.taints");
     ha_draft_add_pool(d, pool, zones, n, n);
+    read_endpoint(c, n);
 }
 
 static void fill_host(struct capi *c)

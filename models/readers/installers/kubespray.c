@@ -12,17 +12,20 @@
  * address of the first API server (docs/operations/ha-mode.md).
  *
  * Most installations set their load balancer in one of many files in group_vars. So
- * that address is only a doubt, unless the input turns kube-vip off. Workers have a
+ * the endpoint is unknown if one of these files cannot be read. Workers have a
  * local proxy by default, but not beside an external load balancer (the same page).
  *
- * Leaves out: Jinja templates, and files that the user does not name.
+ * Leaves out: Jinja templates, and the group_vars beside a playbook.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "models/readers/extra_systems.h"
+#include "models/readers/file_names.h"
 #include "models/readers/forms.h"
 #include "models/readers/installers/component_flags.h"
+#include "models/readers/installers/draft_endpoint.h"
+#include "models/readers/installers/inventory_vars.h"
 #include "models/readers/installers/machines.h"
 #include "models/readers/known_kinds.h"
 #include "models/text/intern.h"
@@ -57,6 +60,7 @@ struct inventory {
     uint32_t *role;         /* of each machine */
     struct group *group;
     uint32_t n_groups, n_own_groups; /* all, and those of the inventory itself */
+    const char *unread; /* a file of group variables that cannot be read; or NULL */
 };
 
 /* What a group gives to its hosts and to those of its children. */
@@ -91,6 +95,31 @@ static void find_groups(struct inventory *inv, const struct ha_yaml *map)
     }
 }
 
+/* Adds the group_vars beside the inventory as further definitions of their groups.
+ * Ansible always has the group all, and kubespray makes k8s_cluster by itself. */
+static void add_group_vars(struct inventory *inv)
+{
+    static const char *const implied[] = {"all", "k8s_cluster"};
+    struct ha_intern seen;
+
+    ha_intern_init(&seen, inv->d.in.arena);
+    for (uint32_t g = 0; g < inv->n_own_groups + 2 && inv->n_groups < MOST_GROUPS;
+         g++) {
+        const char *name = g < 2 ? implied[g] : inv->group[g - 2].name;
+        struct ha_yaml *body = ha_yaml_new_map(inv->d.in.arena);
+
+        if (ha_intern_find_text(&seen, name) < 0) {
+            (void)ha_intern_text(&seen, name);
+            ha_tree_set_tree(
+                inv->d.in.arena, body, "vars",
+                ha_inventory_vars(&inv->d, "group_vars", name, &inv->unread));
+        }
+        if (body->n > 0) {
+            inv->group[inv->n_groups++] = (struct group){name, body, false};
+        }
+    }
+}
+
 /* Adds each file of variables as a further definition of a group. Its path says whose
  * they are: group_vars/NAME.yml, or a file in group_vars/NAME/, and likewise host_vars.
  * Any other file is for all. */
@@ -99,7 +128,6 @@ static void add_files(struct inventory *inv)
     const struct ha_yaml *docs = inv->d.layers->objects;
     struct sim_arena *arena = inv->d.in.arena;
 
-    inv->n_own_groups = inv->n_groups;
     for (uint32_t i = 0; i < docs->n && inv->n_groups < MOST_GROUPS; i++) {
         if (!ha_is_inventory_vars(inv->d.layers, docs->item[i])) {
             continue;
@@ -260,6 +288,21 @@ static void read_groups(struct inventory *inv)
     }
 }
 
+/* No variable of a single host decides the endpoint, so an unread file is no doubt. */
+static void add_host_vars(struct inventory *inv)
+{
+    for (uint32_t i = 0; i < inv->all.n; i++) {
+        struct ha_machine *machine = &inv->all.machine[i];
+        const char *unread = NULL;
+        const struct ha_yaml *vars = ha_inventory_vars(
+            &inv->d, "host_vars", ha_yaml_text_at(machine->node, "name"), &unread);
+
+        ha_draft_search(&inv->d, NULL, "kubespray", vars, "hosts");
+        add_vars(inv, machine->node, vars);
+        add_addresses(machine, vars);
+    }
+}
+
 static void assign_roles(struct inventory *inv)
 {
     uint32_t n_etcd = 0;
@@ -314,13 +357,43 @@ static const struct ha_yaml *merge_variables(struct inventory *inv)
     return merged;
 }
 
-static void read_settings(struct inventory *inv)
+static void read_endpoint(struct inventory *inv, const struct ha_yaml *vars)
 {
     static const char yes[] = "true|True|TRUE|yes|Yes|on";
+    const char *vip = ha_yaml_text_at(vars, "kube_vip_enabled");
+    const char *for_api = ha_yaml_text_at(vars, "kube_vip_controlplane_enabled");
+    const bool has_balancer = ha_yaml_get(vars, "loadbalancer_apiserver") != NULL;
+    const bool may_have_balancer = has_balancer || inv->unread != NULL;
+    const char *proxy =
+        ha_yaml_text(ha_yaml_get(vars, "loadbalancer_apiserver_localhost"),
+                     may_have_balancer ? "no" : "yes");
+
+    inv->all.endpoint = ha_yaml_text_at(vars, "loadbalancer_apiserver.address");
+    if (ha_is_among(vip, yes) && ha_is_among(for_api, yes)) {
+        /* Its own lease is 5/3/1 s (roles/kubernetes/node/defaults/main.yml). */
+        const char *lease =
+            ha_yaml_text(ha_yaml_get(vars, "kube_vip_leaseduration"), "5");
+        const char *retry =
+            ha_yaml_text(ha_yaml_get(vars, "kube_vip_retryperiod"), "1");
+
+        inv->all.entrance = HA_ENTRANCE_VIP;
+        inv->all.vip_failover_s = ha_kube_vip_failover_s(&inv->d, lease, retry);
+    } else if (may_have_balancer || ha_is_variable(vip) || ha_is_variable(for_api)) {
+        inv->all.entrance = HA_ENTRANCE_UNKNOWN;
+        inv->d.layers->unread_variables = has_balancer ? NULL : inv->unread;
+    } else {
+        inv->all.entrance = HA_ENTRANCE_ONE_NODE;
+    }
+    for (uint32_t i = 0; i < inv->all.n; i++) {
+        inv->all.machine[i].has_api_proxy = ha_is_among(proxy, yes);
+    }
+}
+
+static void read_settings(struct inventory *inv)
+{
     struct ha_draft *d = &inv->d;
     const struct ha_yaml *vars = merge_variables(inv);
 
-    inv->all.entrance = HA_ENTRANCE_ONE_NODE;
     if (!d->cluster->is_host) {
         struct ha_yaml *etcd = ha_draft_part(d, d->tree, "etcd", HA_YAML_MAP);
 
@@ -332,27 +405,7 @@ static void read_settings(struct inventory *inv)
     ha_flags_set_etcd_time(d, "electionTimeout",
                            ha_yaml_get(vars, "etcd_election_timeout"));
     ha_draft_set_version(d, ha_yaml_text_at(vars, "kube_version"));
-    inv->all.endpoint = ha_yaml_text_at(vars, "loadbalancer_apiserver.address");
-    if (ha_is_among(ha_yaml_text_at(vars, "kube_vip_controlplane_enabled"), yes) &&
-        ha_is_among(ha_yaml_text_at(vars, "kube_vip_enabled"), yes)) {
-        inv->all.entrance = HA_ENTRANCE_VIP;
-        /* Its own lease is 5/3/1 s (roles/kubernetes/node/defaults/main.yml). */
-        if (ha_yaml_get(vars, "kube_vip_leaseduration") == NULL) {
-            inv->all.vip_failover = "6s";
-        }
-    } else if (ha_yaml_get(vars, "loadbalancer_apiserver") != NULL) {
-        inv->all.entrance = HA_ENTRANCE_UNKNOWN;
-    }
-    const char *vip = ha_yaml_text(ha_yaml_get(vars, "kube_vip_enabled"), "yes");
-    const char *proxy = ha_yaml_text(
-        ha_yaml_get(vars, "loadbalancer_apiserver_localhost"),
-        ha_yaml_get(vars, "loadbalancer_apiserver") == NULL ? "yes" : "no");
-
-    inv->all.lacks_variables =
-        inv->all.entrance == HA_ENTRANCE_ONE_NODE && ha_is_among(vip, yes);
-    for (uint32_t i = 0; i < inv->all.n; i++) {
-        inv->all.machine[i].has_api_proxy = ha_is_among(proxy, yes);
-    }
+    read_endpoint(inv, vars);
     ha_draft_assume_as(
         d, ha_assumed(HA_MAJOR, "kubespray's defaults"),
         "kubespray's defaults for the variables that are not in the input");
@@ -379,8 +432,19 @@ static int read_cluster(struct ha_layers *layers, const struct ha_installed *clu
                                    "kubespray: kube_control_plane, kube_node, etcd")) {
         sim_err_hint(err, "add them, or " HA_GIVE_CONTROL_PLANE("kubeadm"));
     }
+    const bool has_folder = !ha_path_is_pipe(cluster->path);
+
+    inv.n_own_groups = inv.n_groups;
+    if (has_folder) {
+        add_group_vars(&inv);
+    }
     add_files(&inv);
     read_groups(&inv);
+    if (has_folder) {
+        add_host_vars(&inv);
+    } else if (inv.n_groups == inv.n_own_groups) {
+        inv.unread = "the group_vars of a piped inventory";
+    }
     assign_roles(&inv);
     read_settings(&inv);
     return ha_machines_finish(&inv.d, &inv.all);

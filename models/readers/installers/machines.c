@@ -7,6 +7,7 @@
 #include "models/design/node_duties.h"
 #include "models/design/node_edit.h"
 #include "models/design/server_labels.h"
+#include "models/readers/installers/draft_endpoint.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/machine_order.h"
 
@@ -125,6 +126,9 @@ static void add_servers(struct ha_draft *d, const struct ha_machines *all)
     for (const struct ha_machine *m = all->machine; m < end; m++) {
         if (m->is_worker && !m->is_control && !m->has_api_proxy) {
             holder = find_holder(d, all);
+            if (holder == NULL && all->entrance == HA_ENTRANCE_UNKNOWN) {
+                ha_draft_doubt_endpoint(d, ha_machines_count_control(all));
+            }
             break;
         }
     }
@@ -298,55 +302,39 @@ static void fill_zones(struct ha_draft *d, const struct ha_machines *all)
     }
 }
 
-/* Has the user said what leads clients to the API servers? */
-static bool is_entrance_set(const struct ha_layers *l)
+static void set_holder(struct ha_draft *d, const struct ha_machine *holder)
 {
-    bool is_set = ha_yaml_at(l->control_plane, "loadBalancer.kind") != NULL ||
-                  ha_yaml_at(l->control_plane, "loadBalancer.vip") != NULL;
+    struct ha_yaml *out = ha_draft_part(d, d->tree, "loadBalancer", HA_YAML_MAP);
 
-    for (uint32_t i = 0; l->request != NULL && i < l->request->n_sets; i++) {
-        is_set = is_set || strstr(l->request->set[i], "loadBalancer.kind=") != NULL ||
-                 strstr(l->request->set[i], "loadBalancer.vip=") != NULL;
+    ha_draft_set(d, out, holder->is_control ? "failover" : "kind",
+                 holder->is_control ? "none" : "machine", holder->node);
+    if (holder->is_control && d->cluster->machines->n > 0) {
+        ha_draft_set(d, out, "node", name_of(holder), holder->node);
     }
-    return is_set;
 }
 
+/* Nodes that --replicas or a step adds do not change the address. */
 static void fill_entrance(struct ha_draft *d, const struct ha_machines *all)
 {
     const struct ha_machine *holder = find_holder(d, all);
-    /* Nodes that --replicas or a step adds do not change the address. */
-    const struct ha_design_request *request = d->layers->request;
-    const bool has_several =
-        ha_machines_count_control(all) > 1 ||
-        (d->cluster->has_count && (request == NULL || request->replicas != 1));
 
-    if (is_entrance_set(d->layers)) {
+    if (ha_draft_has_balancer(d)) {
         return;
     }
-    if (holder != NULL && has_several) {
-        struct ha_yaml *out = ha_draft_part(d, d->tree, "loadBalancer", HA_YAML_MAP);
-
-        ha_draft_set(d, out, holder->is_control ? "failover" : "kind",
-                     holder->is_control ? "none" : "machine", holder->node);
-        if (holder->is_control && d->cluster->machines->n > 0) {
-            ha_draft_set(d, out, "node", name_of(holder), holder->node);
-        }
-        if (!ha_draft_is_overridden(d, "loadBalancer.failover")) {
-            d->layers->doubts_address = all->lacks_variables;
+    if (holder != NULL) {
+        set_holder(d, holder);
+        if (ha_draft_count_servers(d) > 1 &&
+            !ha_draft_is_overridden(d, "loadBalancer.failover")) {
             ha_draft_assume_as(
                 d, ha_assumed(HA_DECISIVE, "clients use the address of one node"),
                 "clients get the address of one node, %.60s, and it never "
-                "moves (--set loadBalancer.kind=vip)",
+                "moves (--set loadBalancer.kind=vip, or =cloud)",
                 name_of(holder));
         }
-    } else if (all->entrance != HA_ENTRANCE_VIP && has_several) {
-        d->layers->doubts_address = !ha_draft_is_overridden(d, "loadBalancer.failover");
-    } else if (all->entrance == HA_ENTRANCE_VIP && !has_several) {
-        ha_draft_set(d, ha_draft_part(d, d->tree, "loadBalancer", HA_YAML_MAP), "kind",
-                     "vip", NULL);
-    } else if (all->vip_failover != NULL) {
-        ha_draft_set(d, ha_draft_part(d, d->tree, "loadBalancer", HA_YAML_MAP),
-                     "failover", all->vip_failover, NULL);
+    } else if (all->entrance == HA_ENTRANCE_VIP) {
+        ha_draft_set_vip(d, all->vip_failover_s);
+    } else {
+        ha_draft_doubt_endpoint(d, ha_machines_count_control(all));
     }
 }
 

@@ -30,8 +30,7 @@ struct ha_machines {
     const char
         *endpoint; /* URL, name or address of the API; or NULL. If it is that of a
  machine, it wins over `entrance` */
-    const char *vip_failover; /* how long its virtual IP takes to move, or NULL */
-    bool lacks_variables;     /* files that were not given may set another entrance */
+    double vip_failover_s;    /* how long its virtual IP takes to move; 0: as usual */
     uint32_t n_external_etcd; /* 0: stacked */
     uint32_t n;
     struct ha_machine *machine;
