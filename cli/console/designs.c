@@ -297,8 +297,14 @@ static int load_target(struct ha_comparison *c, struct ha_variant *variant,
     const int rc = ha_target_load(&variant->request, target, err);
 
     ha_fault_listen(listener);
+    if (rc == 0 && !ha_needs_sample(&target->design)) {
+        return 0;
+    }
+    if (rc == 0) {
+        ha_target_release(target);
+    }
     files.request.replicas = 0;
-    if (rc != 0 && ha_variant_read(&files, &base, err) == 0) {
+    if (ha_variant_read(&files, &base, err) == 0) {
         const struct ha_shared_store shared =
             ha_shared_store_find(&c->arena, &files.request, &base);
 
@@ -307,7 +313,7 @@ static int load_target(struct ha_comparison *c, struct ha_variant *variant,
         }
         ha_design_release(&base);
     }
-    return rc == 0 ? 0 : ha_target_load(&variant->request, target, err);
+    return ha_target_load(&variant->request, target, err);
 }
 
 /* Loads a size that was refused, if a pod without a node is its only fault. */

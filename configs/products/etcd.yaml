@@ -3,8 +3,12 @@ apiVersion: nines/v1
 kind: Product
 name: etcd
 title: etcd
-recognise: {images: [etcd], unless: [grpc-proxy, gateway start]}
+recognise:
+  - {images: [etcd], unless: &proxy [grpc-proxy, gateway start]}
+  - mainImages: ["*etcd", etcd-amd64, etcd-arm64, etcd-arm, etcd-ppc64le, etcd-s390x]
+    unless: *proxy
 behaviour: quorum
 members: [initial-cluster=]
 traits: [holdsState, readinessNeedsPeers, noRejoin, etcdStore, opensAlone]
+remedy: [{way: a cluster of 3 members such as configs/applications/etcd.yaml}]
 source: elections are simulated by the rules of etcd-io/raft

@@ -15,7 +15,7 @@ bool ha_pod_is_live(const struct ha_yaml *object)
 {
     return strcmp(ha_yaml_text_at(object, "kind"), "Pod") == 0 &&
            (ha_yaml_at(object, "spec.nodeName") != NULL ||
-            ha_yaml_get(object, "status") != NULL);
+            n_entries(ha_yaml_get(object, "status")) > 0);
 }
 
 bool ha_pod_is_finished(const struct ha_yaml *pod)

@@ -14,6 +14,7 @@
 #include "models/infra/infra.h"
 #include "models/lint/migration.h"
 #include "models/lint/seating.h"
+#include "models/readers/etcd_sample.h"
 #include "models/text/credential_signs.h"
 #include "models/design/object_keys.h"
 #include "models/design/service_needs.h"
@@ -258,6 +259,7 @@ void ha_lint_add(struct ha_lint *lint, const char *path, const char *why, ...)
     f->title = sim_arena_strdup(lint->arena, w->title != NULL ? w->title : w->name);
     f->key =
         w->keys.root != NULL ? sim_arena_strdup(lint->arena, w->keys.root) : f->title;
+    f->left_out = w->etcd_form == HA_ETCD_SAMPLE ? HA_SAMPLE_BY_HAND : NULL;
     (void)follow(lint, path, &f->place);
     lint->n++;
 }

@@ -10,9 +10,6 @@
  * and runs them clause by clause. api_refusals.py has the one for Recreate.
  *
  * Sources, by the function that has the sentence:
- *   other_store     vCluster documentation: manage/migrate-etcd-backing-store.mdx and
- *                   manage/backup-restore/restore.mdx support no other change of store.
- *                   K3s documentation, "High Availability Embedded etcd"
  *   other_members   etcd documentation, "Runtime reconfiguration" and "Disaster
  *                   recovery". vCluster's chart/templates/etcd-statefulset.yaml starts
  *                   each member as part of a new cluster.
@@ -20,7 +17,6 @@
  *   of_strategy     ValidateDeploymentStrategy), seen with kube-apiserver 1.34.3
  *   of_field        vCluster's chart/templates/_persistence.tpl ("vcluster.kind")
  *   of_zones        Kubernetes documentation, "Running in multiple zones"
- *   licences        vCluster documentation: introduction/oss-vs-free.mdx
  */
 #include "models/lint/migration.h"
 
@@ -31,8 +27,10 @@
 #include "models/lint/fixed_values.h"
 #include "models/lint/machine_migration.h"
 #include "models/lint/misplaced_volumes.h"
+#include "models/lint/store_migration.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/operators.h"
+#include "models/readers/etcd_sample.h"
 #include "models/text/shown_values.h"
 #include "sim/check.h"
 
@@ -59,55 +57,6 @@ static bool is_kind(const struct ha_workload *w, const char *kinds)
 }
 
 /* ---- the sentences ---- */
-
-static bool is_distribution(const struct ha_design *design, const char *name)
-{
-    return strcmp(ha_yaml_text_at(design->keys.document, "distribution"), name) == 0;
-}
-
-const char *ha_store_conversion(const struct ha_design *running,
-                                const struct ha_store *to)
-{
-    const struct ha_store *from = running->vcluster.store;
-
-    if (is_distribution(running, "k3s") && !from->is_etcd && to->is_raft) {
-        return "K3s converts SQLite to etcd in place when its server restarts with "
-               "--cluster-init, and only then can further servers join. See its page "
-               "\"High Availability Embedded etcd\".";
-    }
-    if (from == &ha_stores[HA_STORE_ETCD_DEPLOYED] &&
-        to == &ha_stores[HA_STORE_ETCD_EMBEDDED]) {
-        return "A running cluster (0.24.2 or later) loses its data without "
-               "migrateFromDeployedEtcd: true, and the old etcd runs as long as that "
-               "key is set. See vCluster's guide \"Migrate etcd backing store\".";
-    }
-    return NULL;
-}
-
-static const char *other_store(struct sim_arena *arena, const struct ha_design *running,
-                               const struct ha_store *to)
-{
-    const char *conversion = ha_store_conversion(running, to);
-
-    if (conversion != NULL) {
-        return conversion;
-    }
-    return TEXT("The change to %s is unsupported for an existing cluster, and may lose "
-                "its data: use it only when you create a new cluster.",
-                to->title);
-}
-
-const char *ha_store_licence(const struct ha_store *store)
-{
-    if (store == &ha_stores[HA_STORE_ETCD_EMBEDDED]) {
-        return "Embedded etcd needs a vCluster Platform licence; its Free tier is "
-               "enough for that.";
-    }
-    return store == &ha_stores[HA_STORE_DATABASE_EXTERNAL]
-               ? "An external database needs a paid vCluster Platform licence, which "
-                 "the costs exclude."
-               : NULL;
-}
 
 static bool is_deployed_etcd(const struct ha_design *design,
                              const struct ha_workload *w)
@@ -176,7 +125,7 @@ static const char *other_members(struct sim_arena *arena,
                "start etcd with the new replicas, and start the control plane.";
     }
     if (design->host.is_dedicated && vc->store->is_in_replica && !vc->store->is_etcd) {
-        return other_store(arena, design, &ha_stores[HA_STORE_ETCD_EMBEDDED]);
+        return ha_migration_of_store(arena, design, &ha_stores[HA_STORE_ETCD_EMBEDDED]);
     }
     if (design->host.is_dedicated && w->why_fixed_size != NULL) {
         return w->why_fixed_size;
@@ -189,7 +138,7 @@ static const char *other_members(struct sim_arena *arena,
         is_plain_quorum(design, w) ||
         (w != vc->cp && w->is_scaling_assumed && count_voters(design, w) > 0);
     /* RKE2 also manages the members on nodes that run only etcd. */
-    const bool is_rke2 = is_distribution(design, "rke2");
+    const bool is_rke2 = ha_is_distribution(design, "rke2");
 
     if (w == vc->etcd ? vc->store->is_beside || is_rke2 : !keeps_list) {
         return NULL;
@@ -299,13 +248,16 @@ static const char *of_store(struct sim_arena *arena, const struct ha_design *des
     const struct ha_store *next = store_of(design, setting);
     const char *placement = ha_setting_below(setting, "etcd.placement");
 
+    if (ha_is_sample_setting(setting)) {
+        return ha_migration_to_sample(ha_design_varied(design));
+    }
     if (placement != NULL && design->host.is_dedicated &&
         (strcmp(placement, "=stacked") == 0) != now->is_beside) {
-        return other_store(
+        return ha_migration_of_store(
             arena, design,
             &ha_stores[now->is_beside ? HA_STORE_ETCD_NODES : HA_STORE_ETCD_STACKED]);
     }
-    return next != NULL ? other_store(arena, design, next) : NULL;
+    return next != NULL ? ha_migration_of_store(arena, design, next) : NULL;
 }
 
 /* The workload whose number of pods a setting changes, or NULL. */
@@ -504,6 +456,9 @@ const char *ha_why_by_hand(struct sim_arena *arena, const struct ha_design *runn
     for (uint32_t k = 0; k < f->n_fixes; k++) {
         const struct ha_workload *w = resized(arena, running, f->fix[k]);
 
+        if (ha_is_sample_setting(f->fix[k])) {
+            return HA_SAMPLE_BY_HAND;
+        }
         if (w != NULL && is_plain_quorum(running, w)) {
             return TEXT(
                 "the settings of %s may also count its members: change their number "
@@ -540,7 +495,7 @@ const char *ha_migration_of_workload(struct sim_arena *arena,
 {
     if (running->has_control_plane && next->has_control_plane &&
         running->vcluster.store != next->vcluster.store) {
-        return other_store(arena, running, next->vcluster.store);
+        return ha_migration_of_store(arena, running, next->vcluster.store);
     }
     const char *fixed = ha_changed_fixed_value(running, next);
 
@@ -550,6 +505,9 @@ const char *ha_migration_of_workload(struct sim_arena *arena,
     }
     if (strcmp(title_of(a), title_of(b)) != 0) {
         return NULL;
+    }
+    if (b->etcd_form == HA_ETCD_SAMPLE && a->etcd_form != HA_ETCD_SAMPLE) {
+        return ha_migration_to_sample(a);
     }
     const char *members =
         is_resized(running, next, a, b)

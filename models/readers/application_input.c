@@ -125,7 +125,7 @@ int ha_application_check_types(const struct ha_layers *l, struct sim_err *err)
     return code;
 }
 
-static bool sets_values(const struct ha_design_request *request)
+bool ha_request_sets_values(const struct ha_design_request *request)
 {
     for (uint32_t i = 0; request != NULL && i < request->n_sets; i++) {
         const char *set = request->set[i];
@@ -152,7 +152,7 @@ static uint32_t count_workloads(const struct ha_layers *layers)
 bool ha_application_is_meant(const struct ha_layers *layers)
 {
     return count_workloads(layers) > 0 &&
-           (layers->nodes->n == 0 || !sets_values(layers->request));
+           (layers->nodes->n == 0 || !ha_request_sets_values(layers->request));
 }
 
 bool ha_application_is_inside(const struct ha_layers *layers)

@@ -45,4 +45,7 @@ const struct ha_yaml *ha_application_host(struct ha_layers *layers,
 /* Refuses each manifest with a field of the wrong type. Errors: SIM_ERR_INPUT. */
 int ha_application_check_types(const struct ha_layers *layers, struct sim_err *err);
 
+/* Does a setting of the request, which may be NULL, describe a vCluster? */
+bool ha_request_sets_values(const struct ha_design_request *request);
+
 #endif

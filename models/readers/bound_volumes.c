@@ -448,8 +448,11 @@ int ha_bound_volumes_read(struct ha_layers *l, struct ha_design *design,
     for (uint32_t i = 0; l->manifests->n > 0 && i < design->n_workloads; i++) {
         struct ha_workload *w = (struct ha_workload *)(uintptr_t)design->workload[i];
 
-        if (w->has_volume && w->node == NULL &&
-            ha_host_class(&design->host, w->storage_class) != NULL) {
+        if (w->etcd_form == HA_ETCD_SAMPLE &&
+            w->has_volume) { /* It gets new volumes. */
+            provision_on_demand(design, w->storage_class);
+        } else if (w->has_volume && w->node == NULL &&
+                   ha_host_class(&design->host, w->storage_class) != NULL) {
             read_workload(&f, design, w);
         }
         read_shared(&f, design, w);

@@ -5,11 +5,14 @@
  *
  * Source of the INI format: Ansible documentation, "How to build your inventory".
  */
+#include "models/readers/etcd_sample.h"
 #include "models/readers/known_kinds.h"
 
 #include <string.h>
 
 #include "models/readers/folder.h"
+#include "models/text/assets.h"
+#include "models/text/file.h"
 #include "models/text/source_line.h"
 #include "models/text/text_encoding.h"
 #include "models/text/yaml_file.h"
@@ -306,6 +309,12 @@ int ha_input_read(struct sim_arena *arena, const char *path, uint32_t n_files,
 {
     if (ha_is_folder(path)) {
         return read_folder(path, out, err);
+    }
+    /* Hints name this sample, and they must work in any folder. */
+    if (strcmp(path, HA_ETCD_SAMPLE_PATH) == 0 && !ha_file_exists(path)) {
+        const struct ha_asset *sample = ha_asset_find(path);
+
+        return ha_docs_parse(arena, path, sample->data, sample->length, out, err);
     }
     const int code = ha_docs_read_one_of(arena, path, n_files, out, err);
     struct lines in = {.place.file = strcmp(path, "-") == 0 ? HA_STDIN_NAME : path};

@@ -9,6 +9,7 @@
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/apps/app_slice.h"
 #include "models/readers/control_plane_pods.h"
+#include "models/readers/etcd_sample.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/manifest_parts.h"
 #include "models/readers/store_address.h"
@@ -80,7 +81,8 @@ static int check_unread_host(struct ha_layers *l, struct sim_err *err)
 }
 
 /* Says what the input is, if it holds no control plane. */
-static int refuse_others(const struct ha_layers *l, struct sim_err *err)
+static int refuse_others(const struct ha_layers *l, const struct ha_yaml *first,
+                         struct sim_err *err)
 {
     int code;
 
@@ -94,13 +96,39 @@ static int refuse_others(const struct ha_layers *l, struct sim_err *err)
     }
     code = ha_refuse_known_kind(l->manifests, err);
     code = code != 0 ? code : ha_app_refuse_operator(l->manifests, err);
-    if (code != 0) {
-        return code;
+    if (code == 0) {
+        code = ha_yaml_error(err, first,
+                             "no Deployment or StatefulSet is among these manifests");
+        sim_err_hint(err, "add the workloads to simulate, or give a vcluster.yaml");
     }
-    code = ha_yaml_error(err, l->manifests->item[0],
-                         "no Deployment or StatefulSet is among these manifests");
-    sim_err_hint(err, "add the workloads to simulate, or give a vcluster.yaml");
+    ha_sample_hint(l->manifests, err);
+    ha_sample_hint(l->pods, err);
     return code;
+}
+
+/* A host alone stands for the chart's defaults on it. Returns an object which shows that
+ * the question is about something else, or NULL. The objects of a dump are only its load. */
+static const struct ha_yaml *find_other_subject(const struct ha_layers *l)
+{
+    if (l->manifests->n > 0 && l->host_file == NULL) {
+        return l->manifests->item[0];
+    }
+    if (l->offers != NULL || is_about_capacity(l) ||
+        ha_request_sets_values(l->request)) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < l->manifests->n; i++) {
+        const struct ha_yaml *object = l->manifests->item[i];
+        const bool is_of_dump =
+            l->nodes->n > 0 &&
+            (ha_yaml_at(object, "metadata.uid") != NULL ||
+             strcmp(object->place.file, l->nodes->item[0]->place.file) == 0);
+
+        if (!is_of_dump && ha_app_describes_pods(object)) {
+            return object;
+        }
+    }
+    return l->nodes->n == 0 && l->pods->n > 0 ? l->pods->item[0] : NULL;
 }
 
 int ha_manifests_adopt(struct ha_layers *l, struct sim_err *err)
@@ -128,8 +156,10 @@ int ha_manifests_adopt(struct ha_layers *l, struct sim_err *err)
         l->has_application = true;
         return check_unread_host(l, err);
     }
-    if (l->skipped != NULL || (l->manifests->n > 0 && l->host_file == NULL)) {
-        return refuse_others(l, err);
+    const struct ha_yaml *other = find_other_subject(l);
+
+    if (l->skipped != NULL || other != NULL) {
+        return refuse_others(l, other, err);
     }
     if (l->offers == NULL && l->nodes->n == 0) {
         code = ha_app_refuse_operator(l->manifests, err);

@@ -27,6 +27,7 @@
 #include "models/design/fields.h"
 #include "models/readers/application_input.h"
 #include "models/design/object_keys.h"
+#include "models/readers/etcd_sample.h"
 #include "models/readers/regions_input.h"
 #include "models/readers/set_object.h"
 #include "models/text/set_path.h"
@@ -416,6 +417,9 @@ static int set_object(struct setter *s, struct ha_yaml *value)
 
     if (s->path.n == 1 || s->path.step[1].is_item) {
         return refuse(s, "expected a key after ", s->path.step[0].text);
+    }
+    if (s->path.n == 2 && strcmp(s->path.step[1].text, HA_SAMPLE_KEY) == 0) {
+        return ha_sample_replace(s->layers, s->path.step[0].text, value, s->err);
     }
     code = ha_layers_open_object(s->layers, s->path.step[0].text,
                                  strcmp(s->path.step[1].text, "apiVersion") == 0,

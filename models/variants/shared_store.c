@@ -7,10 +7,13 @@
  * possible depends on the image and the volumes, and only the reader knows those rules.
  * So each store is tried on a design with three replicas, and the first one that the
  * reader accepts is taken.
+ *
+ * Likewise, an etcd that more pods cannot improve gives way to the sample cluster.
  */
 #include "models/variants/shared_store.h"
 
 #include "models/lint/misplaced_volumes.h"
+#include "models/readers/etcd_sample.h"
 
 #define SEVERAL 3
 
@@ -24,6 +27,37 @@ static void set_store(const struct ha_shared_store *shared, struct ha_variant *v
     variant->request = change.request;
 }
 
+bool ha_needs_sample(const struct ha_design *design)
+{
+    return design->reading != NULL && ha_why_replaced(ha_design_varied(design)) != NULL;
+}
+
+static struct ha_shared_store find_sample(struct sim_arena *arena,
+                                          const struct ha_design *base)
+{
+    const struct ha_workload *w = ha_design_varied(base);
+
+    return (struct ha_shared_store){
+        .arena = arena,
+        .base = base,
+        .sample = ha_sample_setting(arena, w),
+        .note = sim_arena_printf(arena,
+                                 "Because %.60s %s, the other designs are a new "
+                                 "cluster: " HA_ETCD_SAMPLE_PATH
+                                 ", with any requests and storage class that you set.",
+                                 w->name, ha_why_replaced(w))};
+}
+
+/* The variant's own settings may refer to the old workload, so the sample comes last. */
+static bool give_sample(const struct ha_shared_store *shared,
+                        struct ha_variant *variant)
+{
+    if (variant->request.replicas > 1) {
+        ha_request_add(&variant->request, shared->arena, shared->sample);
+    }
+    return variant->request.replicas > 1;
+}
+
 struct ha_shared_store ha_shared_store_find(struct sim_arena *arena,
                                             const struct ha_design_request *request,
                                             const struct ha_design *base)
@@ -34,8 +68,11 @@ struct ha_shared_store ha_shared_store_find(struct sim_arena *arena,
                                    base->keys.store.path != NULL &&
                                    request->varied == NULL;
 
+    if (ha_needs_sample(base) && !request->is_about_capacity) {
+        return find_sample(arena, base);
+    }
     for (size_t i = 0; needs_other_store && i < sizeof(tried) / sizeof(*tried); i++) {
-        struct ha_shared_store shared = {arena, base, &ha_stores[tried[i]], NULL};
+        struct ha_shared_store shared = {arena, base, .store = &ha_stores[tried[i]]};
         struct ha_variant trial = ha_variant_of(request);
         struct ha_design design;
         struct sim_err ignored;
@@ -59,6 +96,9 @@ bool ha_shared_store_give(const struct ha_shared_store *shared,
     const char *const *set;
     bool gets_store = shared->store != NULL && variant->request.replicas > 1;
 
+    if (shared->sample != NULL) {
+        return give_sample(shared, variant);
+    }
     for (uint32_t i = ha_variant_settings(variant, &set); gets_store && i-- > 0;) {
         gets_store = ha_setting_below(set[i], shared->base->keys.store.path) == NULL;
     }

@@ -16,7 +16,11 @@ struct ha_shared_store {
     const struct ha_design *base;
     const struct ha_store *store; /* NULL: that of the base will do, or none does */
     const char *note;             /* a sentence for the user */
+    const char *sample; /* the setting that replaces an application's etcd; or NULL */
 };
+
+/* Is the varied workload an etcd whose other sizes are those of the sample cluster? */
+bool ha_needs_sample(const struct ha_design *design);
 
 /* Finds the first store on which the design of `request`, which is `base`, can run
  * several replicas: embedded etcd, or else a deployed one. */

@@ -8,12 +8,19 @@
  * places, and a patch could miss one.
  */
 #include "models/lint/lint_pods.h"
+#include "models/readers/etcd_sample.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const struct ha_workload *w = pods->workload;
 
-    if (w->n_counted > 0) {
+    if (w->n_counted > 0 && w->etcd_form == HA_ETCD_STANDALONE) {
+        ha_lint_add(lint, pods->replicas,
+                    "%s has no peers, so its %u pods are separate stores; replace it "
+                    "with a cluster such as " HA_ETCD_SAMPLE_PATH,
+                    pods->title, w->replicas);
+        ha_lint_name_fix(lint, "replace @ with a cluster");
+    } else if (w->n_counted > 0) {
         ha_lint_add(lint, pods->replicas,
                     "%s has %u pods, but its settings count %u of them as members, so "
                     "the others add no safety; set the number of members in its chart",

@@ -184,6 +184,12 @@ static bool orders_pods(const struct ha_yaml *object)
            ha_yaml_at(spec, "template.spec.containers") == NULL;
 }
 
+bool ha_app_describes_pods(const struct ha_yaml *object)
+{
+    return ha_is_among(ha_yaml_text_at(object, "kind"), "Pod|Job|CronJob") ||
+           ha_app_is_of_unread_kind(object) || orders_pods(object);
+}
+
 static struct ha_name namespace_of(const struct ha_yaml *object)
 {
     return ha_shell_word(

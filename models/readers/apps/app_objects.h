@@ -85,4 +85,7 @@ bool ha_app_is_unread(const struct ha_app_objects *objects,
 void ha_app_note_skipped(struct ha_design *design,
                          const struct ha_app_objects *objects);
 
+/* Does the object describe pods, although it is no workload that nines simulates? */
+bool ha_app_describes_pods(const struct ha_yaml *object);
+
 #endif

@@ -16,6 +16,7 @@
 #include "models/design/live_pods.h"
 #include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_data.h"
+#include "models/readers/apps/app_etcd.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_purpose.h"
 #include "models/readers/apps/app_settings.h"
@@ -487,6 +488,28 @@ static void find_missing_members(struct ha_app *app, struct ha_app_part *part)
     }
 }
 
+/* A client may have its data on any of the pods, so all of them are needed. */
+static void read_standalone(struct ha_app *app, struct ha_app_part *part,
+                            struct ha_program *program)
+{
+    struct ha_workload *w = &part->workload;
+
+    w->why_not_more = "it has no peers, so each pod would be a separate store";
+    if (ha_is_true_at(part->correction, "scales")) {
+        ha_design_warn(
+            app->design,
+            "scales has no effect on %.60s: an etcd cluster needs a StatefulSet",
+            w->name);
+    }
+    if (w->replicas > 1) {
+        w->n_counted = 1;
+        program->needed = w->replicas;
+        ha_design_warn(app->design,
+                       "%.60s has no peers, so its %u pods are separate stores",
+                       w->name, w->replicas);
+    }
+}
+
 /* A chart writes its list anew for another size, so a what-if may grow a cluster. A
  * single member is no cluster: each further pod may start one of its own. */
 void ha_app_count_members(struct ha_app *app, struct ha_app_part *part,
@@ -498,6 +521,14 @@ void ha_app_count_members(struct ha_app *app, struct ha_app_part *part,
                            ? counted_members(app->in.arena, part)
                            : 0;
 
+    w->etcd_form = ha_app_etcd_form(app, part);
+    if (w->etcd_form == HA_ETCD_SAMPLE) {
+        return; /* A new cluster lists all its members. */
+    }
+    if (w->etcd_form == HA_ETCD_STANDALONE) {
+        read_standalone(app, part, program);
+        return;
+    }
     if (part->product != NULL && !ha_is_true_at(part->correction, "scales")) {
         find_missing_members(app, part);
     }

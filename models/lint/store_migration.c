@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What a running system needs in order to move its data to another store.
+ *
+ * Sources: in the vCluster documentation, manage/migrate-etcd-backing-store.mdx and
+ * manage/backup-restore/restore.mdx support no other change of store, and
+ * introduction/oss-vs-free.mdx has the licences. K3s documentation, "High Availability
+ * Embedded etcd". etcd documentation, "Disaster recovery".
+ */
+#include "models/lint/store_migration.h"
+
+#include <string.h>
+
+#include "models/lint/migration.h"
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+bool ha_is_distribution(const struct ha_design *design, const char *name)
+{
+    return strcmp(ha_yaml_text_at(design->keys.document, "distribution"), name) == 0;
+}
+
+const char *ha_store_conversion(const struct ha_design *running,
+                                const struct ha_store *to)
+{
+    const struct ha_store *from = running->vcluster.store;
+
+    if (ha_is_distribution(running, "k3s") && !from->is_etcd && to->is_raft) {
+        return "K3s converts SQLite to etcd in place when its server restarts with "
+               "--cluster-init, and only then can further servers join. See its page "
+               "\"High Availability Embedded etcd\".";
+    }
+    if (from == &ha_stores[HA_STORE_ETCD_DEPLOYED] &&
+        to == &ha_stores[HA_STORE_ETCD_EMBEDDED]) {
+        return "A running cluster (0.24.2 or later) loses its data without "
+               "migrateFromDeployedEtcd: true, and the old etcd runs as long as that "
+               "key is set. See vCluster's guide \"Migrate etcd backing store\".";
+    }
+    return NULL;
+}
+
+const char *ha_migration_of_store(struct sim_arena *arena,
+                                  const struct ha_design *running,
+                                  const struct ha_store *to)
+{
+    const char *conversion = ha_store_conversion(running, to);
+
+    if (conversion != NULL) {
+        return conversion;
+    }
+    return TEXT("The change to %s is unsupported for an existing cluster, and may lose "
+                "its data: use it only when you create a new cluster.",
+                to->title);
+}
+
+const char *ha_store_licence(const struct ha_store *store)
+{
+    if (store == &ha_stores[HA_STORE_ETCD_EMBEDDED]) {
+        return "Embedded etcd needs a vCluster Platform licence; its Free tier is "
+               "enough for that.";
+    }
+    return store == &ha_stores[HA_STORE_DATABASE_EXTERNAL]
+               ? "An external database needs a paid vCluster Platform licence, which "
+                 "the costs exclude."
+               : NULL;
+}
+
+/* tests/oracle/etcd_sample.py runs these steps. Separate stores cannot be merged. */
+const char *ha_migration_to_sample(const struct ha_workload *old)
+{
+    if (old->etcd_form == HA_ETCD_STANDALONE && old->replicas > 1) {
+        return "Each old pod has different data, and the new cluster can restore the "
+               "snapshot of only one. See \"Disaster recovery\" in etcd's manual.";
+    }
+    return "The new cluster starts empty. To keep the data, stop the clients, save a "
+           "snapshot with etcdctl while the old etcd still runs, and restore it onto "
+           "each "
+           "new member's volume before the first start.";
+}
