@@ -12,3 +12,5 @@ recognise:
   unless: [grpc-proxy, gateway start]
 store: etcd
 cluster: [initial-cluster=]
+failover: {range: [1s, 2s]}
+source: one to two election timeouts of 1 s; etcd-io/raft

@@ -19,6 +19,7 @@
 
 #include "models/design/fingerprint.h"
 #include "models/design/guess_words.h"
+#include "models/design/service_needs.h"
 #include "models/drills/outside_losses.h"
 #include "models/lint/ignore.h"
 #include "models/lint/lint_pods.h"
@@ -449,6 +450,14 @@ static struct ha_outcome drill(const struct ha_case *c, struct ha_case_reading r
     struct ha_drilled *known = reading.drilled != NULL ? reading.drilled : &fresh;
 
     ha_tolerance_drill(reading.target, c->service, c->stop, needed, known);
+    /* The input's evidence on syncing covers only its own reading. */
+    if (reading.target != c->own.target &&
+        reading.target->design.host.has_single_balancer &&
+        ha_stops_syncing(reading.target,
+                         ha_service_judged(&reading.target->design, c->service),
+                         HA_LOSE_NODE, 0)) {
+        return (struct ha_outcome){reading.slo, true, HA_SURVIVES_NONE, false};
+    }
     return (struct ha_outcome){reading.slo, true, known->survives,
                                known->survives_drain};
 }

@@ -223,8 +223,8 @@ static void provision_on_demand(struct ha_design *design, const char *name)
     }
 }
 
-/* It is open which pod gets which of these volumes, so the scheduler chooses among their
- * nodes. If some pods have volumes already, those may be anywhere else. */
+/* It is open which pod gets which of these volumes, so the scheduler chooses among
+ * their nodes. If some pods have volumes already, those may be anywhere else. */
 static void choose_among(struct finder *f, struct ha_design *design,
                          struct ha_workload *w, const struct ha_yaml *volumes,
                          uint32_t n_wanted)

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * A virtual IP moves by ARP, so its nodes must share a layer 2 network (Talos manual,
- * "Virtual (shared) IP"). A cloud has none across its zones: a subnet of AWS lies in one
- * zone, and Compute Engine ignores ARP ("Patterns for using floating IP addresses").
- * So the default in a cloud is its load balancer, and elsewhere a virtual IP.
+ * "Virtual (shared) IP"). A cloud has none across its zones: a subnet of AWS lies in
+ * one zone, and Compute Engine ignores ARP ("Patterns for using floating IP
+ * addresses"). So the default in a cloud is its load balancer, and elsewhere a virtual
+ * IP.
  */
 #include "models/readers/control_plane_balancer.h"
 

@@ -12,13 +12,14 @@ bool ha_is_cloud(const char *catalog);
  * stays in doubt. Call it after all settings, because they may change the catalogue. */
 void ha_balancer_settle(struct ha_layers *l);
 
-/* Returns true if the design's virtual IP would have to move between a cloud's zones. */
+/* Returns true if the design's virtual IP would have to move between a cloud's
+ * zones. */
 bool ha_vip_spans_aws(const struct ha_design *design);
 
-/* Returns true if the design's API endpoint is in doubt. No further node or zone removes
- * that doubt, so it decides verdicts, but the search for a better design ignores it.
- * For a virtual IP across a cloud's zones this is false, because the search proposes
- * a load balancer. */
+/* Returns true if the design's API endpoint is in doubt. No further node or zone
+ * removes that doubt, so it decides verdicts, but the search for a better design
+ * ignores it. For a virtual IP across a cloud's zones this is false, because the search
+ * proposes a load balancer. */
 bool ha_balancer_is_doubted(const struct ha_design *design);
 
 #endif

@@ -140,10 +140,16 @@ static void doubt_unknown(const struct ha_layers *l, struct ha_design *design)
 }
 
 /* A user who gives the failover time of a virtual IP has seen it move. The time in an
- * installer's file is only that of a lease. */
+ * installer's file is only that of a lease. A cloud that is just the default raises no
+ * doubt, because the machines may stand anywhere. */
 static void doubt_vip(const struct ha_layers *l, struct ha_design *design)
 {
     const struct ha_yaml *time = ha_yaml_at(l->control_plane, "loadBalancer.failover");
+    const bool has_seen_it =
+        time != NULL && (l->installed == NULL || ha_is_from_set(time));
+    const bool names_cloud = l->request->catalog != NULL ||
+                             ha_yaml_get(l->control_plane, "catalog") != NULL ||
+                             ha_is_from_set(ha_yaml_get(l->host, "catalog"));
     const struct ha_guess guess = {.workload = design->vcluster.cp,
                                    .taken = "loadBalancer.kind=cloud",
                                    .other = "loadBalancer.failover=none",
@@ -151,7 +157,7 @@ static void doubt_vip(const struct ha_layers *l, struct ha_design *design)
                                        "has an address that works in every zone",
                                    .other_words = "is reached at one node's address"};
 
-    if (time == NULL || (l->installed != NULL && !ha_is_from_set(time))) {
+    if (names_cloud && !has_seen_it) {
         ha_design_add_guess(design, guess);
     }
 }

@@ -44,7 +44,7 @@ bool ha_is_sample_setting(const char *setting)
 
 /* ---- the new objects ---- */
 
-/* Returns a part of the sample, which is a private copy. A list gives its first item. */
+/* Returns a part of a tree that is a private copy. A list gives its first item. */
 static struct ha_yaml *part_of(const struct ha_yaml *tree, const char *path)
 {
     struct ha_yaml *node = (struct ha_yaml *)(uintptr_t)ha_yaml_at(tree, path);
@@ -173,27 +173,63 @@ static const char *peers_of(struct sim_arena *arena,
     return list != NULL && strchr(list, ',') != NULL ? list : "";
 }
 
-static bool goes_with(struct sim_arena *arena, const struct ha_app_objects *objects,
+/* Is it the old workload, or one of its fellow members? */
+static bool is_member(struct sim_arena *arena, const struct ha_app_objects *objects,
                       const struct ha_yaml *object, const struct ha_yaml *old)
 {
-    if (!ha_app_are_near(object, old)) {
+    if (!is_etcd(object) || !ha_app_are_near(object, old)) {
         return false;
     }
-    if (ha_app_is(object, "PodDisruptionBudget")) {
-        const struct ha_workload pods = {.pod_template =
-                                             ha_yaml_at(old, "spec.template")};
+    const char *peers = peers_of(arena, objects, old);
 
-        return ha_labels_match(arena, ha_yaml_at(object, "spec.selector"), &pods);
+    return strcmp(ha_app_name(object), ha_app_name(old)) == 0 ||
+           (peers[0] != '\0' && strcmp(peers, peers_of(arena, objects, object)) == 0);
+}
+
+/* Does a Service, PDB or autoscaler apply to this workload? */
+static bool applies_to(struct sim_arena *arena, const struct ha_yaml *object,
+                       const struct ha_yaml *workload)
+{
+    const struct ha_workload pods = {.pod_template =
+                                         ha_yaml_at(workload, "spec.template")};
+    const struct ha_yaml *selector = ha_yaml_at(object, "spec.selector");
+
+    if (!ha_app_are_near(object, workload)) {
+        return false;
     }
-    if (is_etcd(object)) {
-        const char *peers = peers_of(arena, objects, old);
+    if (ha_app_is(object, "Service")) {
+        struct ha_yaml *wrapped = ha_yaml_new_map(arena);
 
-        return strcmp(ha_app_name(object), ha_app_name(old)) == 0 ||
-               (peers[0] != '\0' &&
-                strcmp(peers, peers_of(arena, objects, object)) == 0);
+        ha_tree_set_tree(arena, wrapped, "matchLabels", selector);
+        return wrapped->n > 0 && ha_labels_match(arena, wrapped, &pods);
+    }
+    if (ha_app_is(object, "PodDisruptionBudget")) {
+        return ha_labels_match(arena, selector, &pods);
     }
     return strcmp(ha_yaml_text_at(object, "spec.scaleTargetRef.name"),
-                  ha_app_name(old)) == 0;
+                  ha_app_name(workload)) == 0;
+}
+
+/* Returns the object as it is after the replacement, or NULL if it goes. The sample has
+ * the pod labels of `old`, so the Services of all members get those as their
+ * selector. */
+static struct ha_yaml *remainder_of(struct sim_arena *arena, struct ha_yaml *object,
+                                    const struct ha_yaml *members,
+                                    const struct ha_yaml *old)
+{
+    for (uint32_t i = 0; i < members->n; i++) {
+        if (object != members->item[i] &&
+            !applies_to(arena, object, members->item[i])) {
+            continue;
+        }
+        if (!ha_app_is(object, "Service")) {
+            return NULL;
+        }
+        object = ha_yaml_merge(arena, NULL, object);
+        ha_tree_set_tree(arena, part_of(object, "spec"), "selector",
+                         ha_app_pod_labels(old));
+    }
+    return object;
 }
 
 static const struct ha_yaml *find_old(const struct ha_layers *l, const char *key)
@@ -216,6 +252,7 @@ int ha_sample_replace(struct ha_layers *l, const char *key, const struct ha_yaml
 {
     const struct ha_yaml *old = find_old(l, key);
     struct ha_yaml *list = ha_yaml_new_list(l->arena);
+    struct ha_yaml *members = ha_yaml_new_list(l->arena);
     struct ha_app_objects objects;
 
     if (old == NULL || strcmp(ha_yaml_text(value, ""), "etcd") != 0) {
@@ -232,11 +269,17 @@ int ha_sample_replace(struct ha_layers *l, const char *key, const struct ha_yaml
     }
     ha_app_index(&objects, l->arena, l->manifests);
     for (uint32_t i = 0; i < l->manifests->n; i++) {
-        struct ha_yaml *object = l->manifests->item[i];
+        if (is_member(l->arena, &objects, l->manifests->item[i], old)) {
+            ha_yaml_append(l->arena, members, l->manifests->item[i]);
+        }
+    }
+    for (uint32_t i = 0; i < l->manifests->n; i++) {
+        struct ha_yaml *object =
+            remainder_of(l->arena, l->manifests->item[i], members, old);
 
-        if (object == old) {
+        if (l->manifests->item[i] == old) {
             add_sample(l, &objects, old, list);
-        } else if (!goes_with(l->arena, &objects, object, old)) {
+        } else if (object != NULL) {
             ha_yaml_append(l->arena, list, object);
         }
     }

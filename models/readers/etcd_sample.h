@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Puts the sample etcd cluster in the place of an etcd that more pods cannot improve. */
+/* Puts the sample etcd cluster in the place of an etcd that more pods cannot
+ * improve. */
 #ifndef HA_ETCD_SAMPLE_H
 #define HA_ETCD_SAMPLE_H
 
@@ -22,13 +23,13 @@ const char *ha_sample_setting(struct sim_arena *arena, const struct ha_workload 
 /* Is it such a setting? */
 bool ha_is_sample_setting(const char *setting);
 
-/* Applies that setting, whose object is `key`. Errors: SIM_ERR_INPUT at the value, unless
- * an etcd workload of any kind has that name. */
+/* Applies that setting, whose object is `key`. Errors: SIM_ERR_INPUT at the value,
+ * unless an etcd workload of any kind has that name. */
 int ha_sample_replace(struct ha_layers *l, const char *key, const struct ha_yaml *value,
                       struct sim_err *err);
 
-/* If one of the refused objects describes an etcd, the error's hint becomes a command that
- * compares the sample. */
+/* If one of the refused objects describes an etcd, the error's hint becomes a command
+ * that compares the sample. */
 void ha_sample_hint(const struct ha_yaml *objects, struct sim_err *err);
 
 #endif

@@ -25,8 +25,8 @@ int ha_host_add_notes(struct ha_design *design, const struct ha_design_request *
 bool ha_host_lacks_size(const struct ha_design *design);
 
 /* Does the input describe its own machines, without naming a cloud, an instance type or
- * all pod limits? They borrow the defaults of AWS then, but keep the kubelet's pod limit.
- * `catalog` is that of --catalog, or NULL. */
+ * all pod limits? They borrow the defaults of AWS then, but keep the kubelet's pod
+ * limit. `catalog` is that of --catalog, or NULL. */
 bool ha_host_is_cloudless(const struct ha_layers *layers, const char *catalog);
 
 /* Returns true if a value, which may be NULL, was given with --set. */

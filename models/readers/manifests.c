@@ -106,8 +106,9 @@ static int refuse_others(const struct ha_layers *l, const struct ha_yaml *first,
     return code;
 }
 
-/* A host alone stands for the chart's defaults on it. Returns an object which shows that
- * the question is about something else, or NULL. The objects of a dump are only its load. */
+/* A host alone stands for the chart's defaults on it. Returns an object which shows
+ * that the question is about something else, or NULL. The objects of a dump are only
+ * its load. */
 static const struct ha_yaml *find_other_subject(const struct ha_layers *l)
 {
     if (l->manifests->n > 0 && l->host_file == NULL) {

@@ -11,8 +11,8 @@
  * input has the Service: with --set, any text may stand in for a secret address. The
  * address of a database may also be in the Secret of a connector.
  *
- * An address without a host, such as <hidden>, may stand for any store. It is a doubt if
- * the input holds a store of the right kind.
+ * An address without a host, such as <hidden>, may stand for any store. It is a doubt
+ * if the input holds a store of the right kind.
  *
  * Nearly every DataStore of Kamaji is a Service. So it is in doubt only if the input
  * has a part of it, or if its address leads to one pod. Of the endpoints of a SQL

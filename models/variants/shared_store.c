@@ -41,14 +41,15 @@ static struct ha_shared_store find_sample(struct sim_arena *arena,
         .arena = arena,
         .base = base,
         .sample = ha_sample_setting(arena, w),
-        .note = sim_arena_printf(arena,
-                                 "Because %.60s %s, the other designs are a new "
-                                 "cluster: " HA_ETCD_SAMPLE_PATH
-                                 ", with any requests and storage class that you set.",
-                                 w->name, ha_why_replaced(w))};
+        .note =
+            sim_arena_printf(arena,
+                             "Because %.60s %s, the other designs are a new cluster: "
+                             "%s, with any requests and storage class that you set.",
+                             w->name, ha_why_replaced(w), HA_ETCD_SAMPLE_PATH)};
 }
 
-/* The variant's own settings may refer to the old workload, so the sample comes last. */
+/* The variant's own settings may refer to the old workload, so the sample comes
+ * last. */
 static bool give_sample(const struct ha_shared_store *shared,
                         struct ha_variant *variant)
 {

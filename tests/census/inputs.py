@@ -18,6 +18,7 @@ sys.path.append(str(ROOT / "tests/laws"))
 import followed_advice  # noqa: E402
 import long_answer  # noqa: E402
 import printed_schedule  # noqa: E402
+import standalone_etcd  # noqa: E402
 
 ZONE, NODE = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 # The CPUs and the GiB of each type.
@@ -88,6 +89,16 @@ def talos(rng):
                        for i in range(n + rng.randint(2, 4))]}]
 
 
+def k0s(rng):
+    roles = rng.choice([["single"], ["controller", "worker"], ["controller"] * 3 + ["worker"] * 3])
+    endpoint = rng.choice([{}, {"api": {"externalAddress": "api.example.org"}},
+                           {"network": {"controlPlaneLoadBalancing": {"enabled": True}}}])
+    hosts = [{"role": role, "ssh": {"address": f"10.0.10.{11 + i}"}}
+             for i, role in enumerate(roles)]
+    return [{"apiVersion": "k0sctl.k0sproject.io/v1beta1", "kind": "Cluster",
+             "spec": {"hosts": hosts, "k0s": {"config": {"spec": endpoint}}}}]
+
+
 def eksctl(rng):
     zones, groups = some_zones(rng), []
     for name in POOLS[:rng.randint(1, 3)]:
@@ -138,6 +149,7 @@ def dump(rng):
 
 GENERATORS = {
     "vcluster": vcluster, "etcd": etcd, "machines": machines, "talos": talos, "eksctl": eksctl,
+    "standalone": standalone_etcd.random_etcd, "k0s": k0s,
     "dump": dump, "app": followed_advice.random_application, "host": followed_advice.random_host,
     "pools": lambda rng: [printed_schedule.random_host(rng)[0]]}
 

@@ -57,7 +57,7 @@ Test(outside_systems, each_store_without_pods_has_a_layout)
 }
 
 /* A virtual address is a program on the nodes, which the drills do strike. An unknown
- * kind is simulated as one, with a doubt. */
+ * kind is simulated as the cloud's load balancer, with a doubt. */
 Test(outside_systems, each_load_balancer_has_a_layout)
 {
     size_t n;
@@ -74,8 +74,6 @@ Test(outside_systems, each_load_balancer_has_a_layout)
         snprintf(text, sizeof(text),
                  "{apiVersion: nines/v1, kind: ControlPlane, loadBalancer: {kind: %s}}",
                  kind);
-        cr_assert_eq(check_layouts(text),
-                     strcmp(kind, "vip") != 0 && strcmp(kind, "unknown") != 0, "%s",
-                     kind);
+        cr_assert_eq(check_layouts(text), strcmp(kind, "vip") != 0, "%s", kind);
     }
 }

@@ -6,8 +6,8 @@
  *
  * That is certain only if nines sees all settings. A script, a file or a variable from
  * outside the input may supply peers, and is then taken to do so. A StatefulSet of
- * several pods that sets no URL at all could not even serve clients as it is written. It
- * is a sketch, or its image configures it, and it is read as a cluster.
+ * several pods that sets no URL at all could not even serve clients as it is written.
+ * It is a sketch, or its image configures it, and it is read as a cluster.
  */
 #include "models/readers/apps/app_etcd.h"
 
@@ -42,8 +42,8 @@ bool ha_pod_runs_etcd(const struct ha_yaml *spec)
            ha_has_word(base_name(ha_yaml_text_at(all->item[0], "image")), "etcd");
 }
 
-/* Does the container start etcd, and nothing before it? A shell may do so too, unless it
- * takes whole arguments from a variable. */
+/* Does the container start etcd, and nothing before it? A shell may do so too, unless
+ * it takes whole arguments from a variable. */
 static bool starts_directly(struct sim_arena *arena, const struct ha_yaml *container)
 {
     const char *line = ha_command_word(container, 0);

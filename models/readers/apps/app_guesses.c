@@ -118,9 +118,10 @@ static struct ha_guess guess_pods(struct ha_app *app, const struct ha_app_part *
         guess.taken_words =
             TEXT("needs any one pod (although nothing is seen to %s)", missing);
     }
-    /* These never vote. The setting must fit every size of a comparison. */
-    if (is_separate && ha_app_runs(part, "postgres|postgresql|redis|valkey|mysql")) {
+    /* PostgreSQL never votes. The setting must fit every size of a comparison. */
+    if (is_separate && ha_app_runs(part, "postgres|postgresql")) {
         guess.majority = NULL;
+        guess.taken_words = "promotes a replica by itself";
         guess.other = setting(app, name, "needs=all");
         guess.other_words = "needs every pod";
     } else if (may_need_all && n - spare > n / 2 + 1) {

@@ -11,7 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Returns the text after the last `assignment`, such as "nodes=", in the settings; or NULL. */
+/* Returns the text after the last `assignment`, such as "nodes=", in the settings; or
+ * NULL. */
 static const char *last_value(const struct ha_draft *d, const char *assignment)
 {
     const struct ha_design_request *request = d->layers->request;
@@ -65,7 +66,8 @@ void ha_draft_set_vip(struct ha_draft *d, double failover_s)
     }
 }
 
-/* A host with one server loses its API with that node, whatever stands in front of it. */
+/* A host with one server loses its API with that node, whatever stands in front of
+ * it. */
 void ha_draft_doubt_endpoint(struct ha_draft *d, int64_t n_servers)
 {
     if (!d->cluster->is_host) {

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * By default, eksctl builds a VPC with one NAT gateway, in the first zone, and gives the
- * API only a public endpoint (eksctl: defaults.go and vpc_ipv4.go). Private nodes in all
- * zones then lose the API with that zone. Nothing is known about the user's own VPC.
+ * By default, eksctl builds a VPC with one NAT gateway, in the first zone, and gives
+ * the API only a public endpoint (eksctl: defaults.go and vpc_ipv4.go). Private nodes
+ * in all zones then lose the API with that zone. Nothing is known about the user's own
+ * VPC.
  */
 #include "models/readers/installers/eksctl_nat.h"
 

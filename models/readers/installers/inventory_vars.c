@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * For the group NAME, Ansible takes the first of group_vars/NAME, NAME.yml, NAME.yaml and
- * NAME.json that exists. If that is a folder, it reads the files below it in the order
- * of their names, except hidden files, backups, and files with another extension. A
- * later variable replaces an earlier one whole. Hosts have host_vars likewise.
+ * For the group NAME, Ansible takes the first of group_vars/NAME, NAME.yml, NAME.yaml
+ * and NAME.json that exists. If that is a folder, it reads the files below it in the
+ * order of their names, except hidden files, backups, and files with another extension.
+ * A later variable replaces an earlier one whole. Hosts have host_vars likewise.
  * Source: Ansible documentation, "How to build your inventory".
  *
  * The user has not named these files, and they often hold secrets. So a fault in one is
- * no error, and its text is never shown. A file of Ansible Vault is a single scalar, and
- * one of SOPS has the key "sops".
+ * no error, and its text is never shown. A file of Ansible Vault is a single scalar,
+ * and one of SOPS has the key "sops".
  */
 #include "models/readers/installers/inventory_vars.h"
 

@@ -367,7 +367,9 @@ static void fill_control_plane(struct capi *c)
     }
     read_endpoint(c, ha_draft_count_servers(d));
     ha_draft_assume_as(
-        d, ha_assumed(HA_MAJOR, "in-place upgrades (Cluster API adds a machine first)"),
+        d,
+        ha_assumed(HA_MAJOR,
+                   "upgrades in place, although Cluster API adds a machine first"),
         "in-place upgrades; Cluster API adds a new machine first, so "
         "its upgrades cause less downtime");
     /* Machines of the three large clouds are not lost for good. Cluster API never

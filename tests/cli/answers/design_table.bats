@@ -46,7 +46,7 @@ room() {
     nines compare "$t/room.yaml" --set nodes=1 --set loadBalancer.failover=none --replicas 1,3 \
         --survive node "${brief[@]}"
     says '1. Go from 1 to 3 nodes.'
-    says '2. Give all API servers one virtual IP'
+    says '2. Put the API servers behind a load balancer or virtual IP'
     out_has Migration
 }
 

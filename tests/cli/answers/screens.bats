@@ -225,7 +225,7 @@ END
 @test "the cost says that sites come on top, and the assumptions name the host" {
     nines compare configs/designs/kubeadm-3-nodes-1-zone.yaml --vary zones=1,3 --years 2 --method crude --survive node
     [[ $out == *'+ sites'* ]]
-    note Assumptions | grep 'On-prem failure rates'
+    note Assumptions | grep 'separate hardware; on-prem failure rates'
     nines compare configs/designs/kubeadm-3-nodes-1-zone.yaml --vary zones=1,3 --years 2 --method crude --survive zone
     grep '^> 3 zones.* + sites' <<<"$out"
     nines run configs/designs/guide-corrected.yaml -f configs/hosts/one-zone.yaml --years 2 --method crude

@@ -20,7 +20,7 @@ drills=tests/data/application-drills.yaml
         workload StatefulSet kraft 5 '{name: a, image: kafka, env: [{name: KAFKA_PROCESS_ROLES, value: controller}]}'
         workload StatefulSet broker 3 '{name: a, image: kafka, env: [{name: KAFKA_PROCESS_ROLES, value: broker}]}'
         workload StatefulSet agent 3 '{name: a, image: app}, {name: b, image: hashicorp/vault, args: [agent]}'
-        workload Deployment box 2 '{name: a, image: etcd, command: [./start.sh]}'
+        workload Deployment box 2 '{name: a, image: zookeeper, command: [./start.sh]}'
         workload Deployment off 2 '{name: a, image: app, args: [--leader-elect=false]}'
         workload StatefulSet mongo 2 '{name: a, image: mongo, args: [--replSet, rs]}'
         workload StatefulSet mongo-arb 1 '{name: a, image: mongo, args: [--replSet, rs]}'
@@ -30,7 +30,7 @@ drills=tests/data/application-drills.yaml
     is '[.workloads[] | "\(.name) \(.behaviour) \(.needs)/\(.replicas)"] == ["kv quorum 2/3", "kraft quorum 3/5",
         "broker copies 3/3", "agent replicas 1/3", "box replicas 1/2", "off replicas 1/2", "mongo quorum 2/3", "redis leader 1/3"]'
     is '.workloads[-1].failover.min_s == 59 and .workloads[3].assumed and .workloads[0].kind == "StatefulSet"'
-    out_has "box has the image of etcd"
+    out_has "box has the image of ZooKeeper"
 }
 
 @test "an autoscaler's minimum counts, and --replicas changes the judged workload" {

@@ -88,10 +88,10 @@ spec:
     - {role: worker, ssh: {address: 192.0.2.3}}
 END
     nines run "$tmp/k0sctl.yaml" -j 1 -o json
-    is '.advice.summary.headline == "Run 3 nodes of the control plane and give all API servers one virtual IP"'
+    is '.advice.summary.headline == "Run 3 nodes of the control plane and put the API servers behind a load balancer or virtual IP"'
     today=$(jq .advice.start.downtime_min_per_year.estimate <<<"$out")
     nines compare "$tmp/k0sctl.yaml" --replicas 3,5,7 -j 1 -o json
-    is '.advice.summary.headline | startswith("Use 3 nodes and give all API servers one virtual IP")'
+    is '.advice.summary.headline | startswith("Use 3 nodes and put the API servers behind a load balancer or virtual IP")'
     is ".advice.start.downtime_min_per_year | .low < $today and $today < .high"
 }
 

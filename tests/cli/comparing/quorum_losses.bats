@@ -133,7 +133,7 @@ setup() {
     file kv.yaml <<<'{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kv}, spec: {replicas: 1,
         selector: {matchLabels: {app: kv}}, volumeClaimTemplates: [{metadata: {name: data}}],
         template: {metadata: {labels: {app: kv}}, spec: {containers: [{name: a, image: etcd,
-        args: ["--initial-cluster=kv-0=http://kv-0.kv:2380"]}]}}}}'
+        command: [./start.sh], args: ["--initial-cluster=kv-0=http://kv-0.kv:2380"]}]}}}}'
     nines compare kv.yaml --replicas 1,3,5 --precision 30% --charts charts
     grep -F "Downtime of the current design" charts/causes.svg
     out_has "--set workloads.kv.scales=true"

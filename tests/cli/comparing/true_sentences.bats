@@ -41,7 +41,8 @@ local_etcd() {
 }
 
 @test "a PDB that no step can add or correct is named with its owner" {
-    nines run configs/reviews/no-spread.yaml --chart-version 0.25 --years 1 --method crude \
+    database postgres://db.example.org/k
+    nines run "$t/values.yaml" --chart-version 0.25 --years 1 --method crude \
         --set controlPlane.coredns.deployment.replicas=1
     says "no PodDisruptionBudget protects the control plane"
     file pg.yaml <<<'{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: pg}, spec: {instances: 1}}'
@@ -323,7 +324,7 @@ local_etcd() {
           containers: [{name: a, image: ghcr.io/zalando/spilo-16, env: [{name: ETCD3_HOSTS, value: "kv:2379"}]}]}}}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: kv}, spec: {selector: {app: kv}, ports: [{port: 2379}]}}'
-    sed -i '/volumeClaimTemplates/d; s/StatefulSet/Deployment/' "$t/kv.yaml"
+    sed -i '/volumeClaimTemplates/d; s/StatefulSet/Deployment/; s/etcd/zookeeper/' "$t/kv.yaml"
     nines run "$t/db.yaml" -f "$t/kv.yaml" --service db --nodes 3 --node-type m6i.xlarge --survive node "${quick[@]}"
     says "Single point of failure: kv has one"
     refute out_has "among other causes"
@@ -401,7 +402,8 @@ local_etcd() {
         -e 's|image: etcd|&, args: [--data-dir=/data], volumeMounts: [{name: data, mountPath: /data}]|' "$t/kv.yaml"
     printf '%s\n' --- '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: kv},
         spec: {selector: {matchLabels: {app: kv}}, minAvailable: 3}}' >>"$t/kv.yaml"
-    nines compare "$t/kv.yaml" --nodes 6 --node-type e2-standard-4 --zones 1 --replicas 3,5 --slo 99.9 --precision 50%
+    nines compare "$t/kv.yaml" --nodes 6 --node-type e2-standard-4 --zones 1 --replicas 3,5 --slo 99.9 --precision 50% \
+        --set workloads.kv.scales=true
     says "from 5 to 3 kv replicas"
     says "PDB allow drains"
 }

@@ -50,7 +50,8 @@ EOF
     three_on_k3s
     nines lint "$values" --no-price --rules no-budget --chart-version 0.30 -o json
     out_has "from 0.31 on"
-    refute out_has maxUnavailable
+    refute out_has podDisruptionBudget.
+    out_has spec.selector.matchLabels.app=vcluster\"
     nines lint "$values" --no-price --rules no-budget --chart-version 0.31 -o json
     out_has maxUnavailable
 }

@@ -6,7 +6,7 @@
 load ../helpers
 
 quick=(-j 1 --method crude --years 1)
-spans="virtual IP cannot move between AWS zones"
+spans="virtual IP works in every zone"
 
 # says TEXT: the answer has this text, wherever its lines break.
 says() {
@@ -30,15 +30,15 @@ moves_in() {
     done
 }
 
-@test "a file keeps its virtual IP, and is warned only if that spans the zones of AWS" {
+@test "a virtual IP is assumed to work across zones only if it spans them" {
     plane=$BATS_TEST_TMPDIR/plane.yaml
-    echo '{kind: ControlPlane, distribution: rke2, zones: [a, b]}' >"$plane"
+    echo '{kind: ControlPlane, distribution: rke2, zones: [a, b], loadBalancer: {kind: vip}}' >"$plane"
     nines run "$plane" "${quick[@]}"
     says "$spans"
-    for other in loadBalancer.kind=cloud catalog=on-prem 'zones={a},witness=w' nodes=1,loadBalancer.kind=vip; do
-        nines show "$plane" --set "$other"
+    for other in loadBalancer.kind=cloud 'zones={a},witness=w' nodes=1; do
+        nines run "$plane" --set "$other" "${quick[@]}"
         expect_code 0
-        [[ $out$err != *"$spans"* ]]
+        refute says "$spans"
     done
 }
 

@@ -93,7 +93,7 @@ says() {
     store local >a.yaml
     says ordered-quorum 'podManagementPolicy of kv, and replacing its StatefulSet may stop'
     says node-local-data 'refuses to change the claim templates of kv'
-    sed -i 's/replicas: 3/replicas: 1/' a.yaml
+    sed -i 's/replicas: 3/replicas: 1/; s/image: etcd/&, command: [.\/join.sh]/' a.yaml
     says single-member 'list of members'
     sed -i 's/kind: StatefulSet/kind: Deployment/; /volumeClaimTemplates/,+2d' a.yaml
     nines lint a.yaml --fix --step Deployment/kv.spec.strategy.type=Recreate
@@ -193,6 +193,11 @@ ROWS
     nines compare a.yaml --replicas 3,5 --survive drain -j 1 --years 2 --method crude
     out_has "member add"
     refute out_has "restore"
+}
+
+@test "the sample's settings form a real etcd cluster, also from a snapshot" {
+    command -v etcd && command -v etcdctl || skip "needs etcd and etcdctl"
+    "$BATS_TEST_DIRNAME/../../oracle/etcd_sample.py"
 }
 
 @test "the printed steps for etcd work on a real etcd" {

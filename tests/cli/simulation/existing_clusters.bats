@@ -131,7 +131,7 @@ lose_shop=(--service shop --lose node=shop-0 --for 2h)
     sed /claimRef/d $data/kv-volumes.yaml | file free.yaml
     placed kv "b2 b2 c1" $data/kv.yaml -f "$tmp/free.yaml"
     nines place $data/kv.yaml -f "$tmp/free.yaml" --replicas 2
-    out_has "that no claim is bound to are assumed to be on every node"
+    out_has "that no claim is bound to are assumed to suffice on each node that has one"
 }
 
 @test "the volumes of a vCluster and of a Deployment hold too, and an audit has them" {

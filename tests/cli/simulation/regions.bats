@@ -105,7 +105,7 @@ agrees() {
     regions "$pair" 'failover: {detect: 5m, decide: 0s, promote: 0s, failProb: 0, back: 0s}'
     changes=("$guide" "${only[@]}" -f "$dr" -j 1 --method biased -o json --set
         'catalog.change.outage.rate=0.5/y,catalog.change.outage.duration.value=40min'
-        --set catalog.change.outage.duration.sigma=1.1)
+        --set catalog.change.outage.duration.sigma=1.1 --set catalog.restore.event.duration=1ms)
     nines run "${changes[@]}"
     covers "$down" 36.623
     is "$failovers.estimate == 0"
@@ -213,6 +213,7 @@ kind: ControlPlane
 nodes: 4
 zones: [a, b]
 witness: c
+loadBalancer: {kind: vip}
 sites: [{zone: a, region: east}, {zone: b, region: west}, {zone: c, region: north}]
 YAML
     plane=$BATS_TEST_TMPDIR/plane.yaml

@@ -233,18 +233,19 @@ inventory() {
         inventory "${@:2}"
         ends "$1" "$t/hosts.ini" --survive node
     }
-    verdict 4
+    verdict 3
+    ends 4 -f - --survive node <"$t/hosts.ini"
     says "group_vars"
     nines compare "$t/hosts.ini" --replicas 3,5 --years 2 --method crude
-    out_has 'Recommendation: keep 3 nodes' # the doubt is not about their number
+    out_has 'Recommendation: keep 3 nodes'
     ends 3 "$t/hosts.ini" --survive node --set loadBalancer.failover=none
     ends 0 "$t/hosts.ini" --survive node --set loadBalancer.kind=vip
     verdict 0 '[all:vars]' 'kube_vip_enabled = True' 'kube_vip_controlplane_enabled="yes"'
-    verdict 4 '[all:vars]' '# kube_vip_controlplane_enabled=true'
-    verdict 4 '[all:vars]' kube_vip_controlplane_enabled=true # kube-vip itself is off by default
+    verdict 3 '[all:vars]' '# kube_vip_controlplane_enabled=true'
+    verdict 3 '[all:vars]' kube_vip_controlplane_enabled=true # kube-vip itself is off by default
     inventory
     file network.yml <<<'kube_network_plugin: calico'
-    ends 4 "$t/hosts.ini" -f "$t/network.yml" --survive node
+    ends 3 "$t/hosts.ini" -f "$t/network.yml" --survive node
     balancer=('[all:vars]' "loadbalancer_apiserver={'address': '192.0.2.5', 'port': 6443}")
     verdict 4 "${balancer[@]}"
     "$NINES" import "$t/hosts.ini" | file imported.yaml
@@ -259,7 +260,7 @@ inventory() {
     ask() {
         nines compare "$t/hosts.ini" "$@" --survive node --years 2 --method biased --export json="$t/a.json"
         jq -e '.designs[-1].other_reading.guesses | length == 1' "$t/a.json"
-        says "give all API servers one virtual IP"
+        says "put the API servers behind a load balancer or virtual IP"
     }
     inventory
     ask --replicas 3,5
@@ -382,7 +383,7 @@ k0s() {
     says "presumably tolerates"
     ends 4 "$t/plane.yaml" --survive zone --set catalog=aws
     ends 0 "$t/plane.yaml" --survive zone # AWS is only the default.
-    says "cannot move between AWS zones"
+    says "virtual IP works in every zone"
     ends 0 "$t/plane.yaml" --survive zone --catalog aws --set loadBalancer.kind=cloud
     ends 0 "$t/plane.yaml" --survive zone --catalog on-prem
     says "virtual IP works in every zone"

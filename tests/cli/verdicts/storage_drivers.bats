@@ -181,10 +181,68 @@ nodes() {
     done
 }
 
-@test "import warns that it leaves out a Ceph pool" {
-    echo '{apiVersion: ceph.rook.io/v1, kind: CephBlockPool, metadata: {name: p}, spec: {replicated: {size: 1}}}' >"$t/pool.yaml"
-    echo '{apiVersion: v1, kind: Node, metadata: {name: a}, status: {allocatable: {cpu: 8, memory: 32Gi}}}' >"$t/node.yaml"
-    nines import "$t/node.yaml" "$t/pool.yaml"
-    expect_code 0
-    err_has "no Ceph pools"
+# rook KIND SPEC: writes the pool or file system p.
+rook() {
+    file pool.yaml <<<"{apiVersion: ceph.rook.io/v1, kind: $1, metadata: {name: p}, spec: {$2}}"
+}
+
+@test "a Ceph pool gives the same verdicts before and after import" {
+    nodes
+    class rook-ceph.rbd.csi.ceph.com 'pool: p'
+    etcd 3 "$(rules kv zone)" | file kv.yaml
+    for row in '4 node host 1' '4 node osd 3' '0 node host 3' '4 zone host 3' '0 zone zone 3' '4 zone zone 2'; do
+        read -r expected failure domain size <<<"$row"
+        rook CephBlockPool "failureDomain: $domain, replicated: {size: $size}"
+        ends "$expected" "$t/app.yaml" -f "$t/nodes.yaml" -f "$t/pool.yaml" --survive "$failure"
+        nines import "$t/nodes.yaml" "$t/app.yaml" "$t/pool.yaml"
+        file host.yaml <<<"$out"
+        ends "$expected" "$t/kv.yaml" -f "$t/host.yaml" --survive "$failure"
+    done
+}
+
+@test "five members on Ceph do not pass for the loss of two nodes" {
+    pdb kv
+    rook CephBlockPool 'failureDomain: zone, replicated: {size: 3}'
+    five=("$t/app.yaml" -f "$t/pdb.yaml" -f "$t/pool.yaml" --set StatefulSet/kv.spec.replicas=5 --survive drain)
+    for pool in p unseen; do
+        class rook-ceph.rbd.csi.ceph.com "pool: $pool"
+        ends 4 "${five[@]}"
+    done
+    ends 3 "${five[@]}" --set host.nfsServer=single
+    ends 0 "${five[@]}" --set host.nfsServer=redundant
+}
+
+@test "CephFS is as weak as its metadata pool, or the data pool of its class" {
+    wide='failureDomain: zone, replicated: {size: 3}'
+    for row in '0 zone p-data0' '4 host p-data0' '4 zone p-scratch'; do
+        read -r expected domain pool <<<"$row"
+        class rook-ceph.cephfs.csi.ceph.com "fsName: p, pool: $pool"
+        rook CephFilesystem "metadataPool: {${wide/zone/$domain}}, dataPools: [{$wide}, {name: scratch, replicated: {size: 1}}]"
+        ends "$expected" "$t/app.yaml" -f "$t/pool.yaml" --survive zone
+    done
+}
+
+@test "a masked address is a doubt while the input holds a store" {
+    file pg.yaml <<<'{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: pg, namespace: db}, spec: {instances: 1}}'
+    for row in '4 <hidden>' '3 postgres://u:any@pg-rw.db.svc/k' '0 postgres://u:any@db.example.org/k'; do
+        database "${row#* }"
+        ends "${row::1}" "$t/values.yaml" -f "$t/pg.yaml" --survive node
+    done
+    database '<hidden>'
+    ends 0 "$t/values.yaml" --survive node
+    store orders mysql:8 1 '' | file mysql.yaml
+    ends 4 "$t/values.yaml" -f "$t/mysql.yaml" --survive node
+}
+
+@test "pods choose among free local volumes, and go nowhere else" {
+    nodes
+    class kubernetes.io/no-provisioner
+    for name in a1 a2 b1 b2; do
+        echo "--- {apiVersion: v1, kind: PersistentVolume, metadata: {name: $name}, spec: {storageClassName: disks,
+            local: {path: /mnt}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions:
+            [{key: kubernetes.io/hostname, operator: In, values: [$name]}]}]}}}}"
+    done | file volumes.yaml
+    all=("$t/app.yaml" -f "$t/nodes.yaml" -f "$t/volumes.yaml" --set StatefulSet/kv.spec.template.spec.topologySpreadConstraints=null)
+    ends 0 "${all[@]}" --survive node
+    ends 3 "${all[@]}" --survive zone
 }

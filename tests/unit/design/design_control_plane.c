@@ -57,8 +57,7 @@ Test(design_control_plane, nodes_go_round_the_zones, .fini = done)
     }
     cr_assert_eq(d->vcluster.store, &ha_stores[HA_STORE_ETCD_STACKED]);
     cr_assert_eq(d->host.storage_class[0].provisioner, HA_STORAGE_LOCAL);
-    cr_assert_eq(d->n_warnings, 1);
-    cr_assert_not_null(strstr(d->warning[0], "virtual IP cannot move between AWS"));
+    cr_assert_eq(d->n_warnings, 0);
 }
 
 Test(design_control_plane, replicas_of_the_command_line_are_nodes, .fini = done)
@@ -104,7 +103,8 @@ Test(design_control_plane, a_load_balancer_may_fail, .fini = done)
 {
     cr_assert_eq(load(HEAD "loadBalancer: {kind: machine}\n", 0)->n_extras, 1);
     done();
-    cr_assert_eq(load(HEAD "loadBalancer: {healthCheck: 30s}\n", 0)->n_extras, 0);
+    cr_assert_eq(
+        load(HEAD "loadBalancer: {kind: vip, healthCheck: 30s}\n", 0)->n_extras, 0);
     cr_assert_eq(design_test.design.vcluster.readiness_act_s, 30);
     cr_assert_eq(design_test.design.host.monitor_grace_s, 50);
     cr_assert_eq(design_test.design.vcluster.cp->health_check_s, 30);

@@ -1,0 +1,67 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# An etcd that more pods cannot improve is compared with the sample cluster.
+# shellcheck disable=SC2154 # the helpers set code, out and t
+
+load ../helpers
+load ../small_designs
+
+sample=configs/applications/etcd.yaml
+
+@test "the sample has no finding, and tolerates a zone outage" {
+    answers 0 '.findings == []' lint $sample --no-price
+    ends 0 $sample --survive zone
+}
+
+@test "pods without peers never pass, and their replacement does" {
+    tests/laws/standalone_etcd.py "$NINES" 1 6
+}
+
+@test "scales=true joins the pods of a StatefulSet, but not those of a Deployment" {
+    etcd 1 "$(rules kv)" | file kv.yaml
+    ends 3 "$t/kv.yaml" --replicas 3 --survive node
+    ends 0 "$t/kv.yaml" --replicas 3 --survive node --set workloads.kv.scales=true
+    sed -i 's/StatefulSet/Deployment/' "$t/kv.yaml"
+    answers 0 '.workloads[0].needs == 3' show "$t/kv.yaml" --replicas 3 --set workloads.kv.scales=true
+}
+
+@test "the sample takes the requests and the storage class" {
+    etcd 1 '' 'resources: {requests: {cpu: 6}}' | sed 's/accessModes/storageClassName: nfs-client, &/' | file kv.yaml
+    ends 4 "$t/kv.yaml" --set StatefulSet/kv.fromSample=etcd --survive node
+    ends 2 "$t/kv.yaml" --set StatefulSet/kv.fromSample=etcd --nodes 3 --node-type 4x16Gi
+    err_has "Insufficient cpu"
+    ends 2 "$t/kv.yaml" --set StatefulSet/other.fromSample=etcd
+}
+
+@test "one step replaces the workload, and no patch does" {
+    etcd 1 '' | file kv.yaml
+    answers 0 '.advice | [.summary.rows[] | [.quorum.members, .survives]] == [[1, "none"], [3, "zone"], [5, "zone"]]
+        and .set == ["StatefulSet/kv.fromSample=etcd", "StatefulSet/kv.spec.replicas=3"]
+        and (.steps[0].migration | test("snapshot"))' compare "$t/kv.yaml" --replicas 3,5 --precision 50%
+    nines lint "$t/kv.yaml" --fix --write --step StatefulSet/kv.fromSample=etcd
+    etcd 1 '' | cmp - "$t/kv.yaml"
+}
+
+@test "members in separate Deployments vote together, and are replaced together" {
+    for name in a b c; do
+        store $name etcd 1 '' "args: ['--initial-cluster=a=http://a:2380,b=http://b:2380,c=http://c:2380']"
+    done | sed 's/StatefulSet/Deployment/' | file kv.yaml
+    answers 0 '.services[0].served_by | length == 3' show "$t/kv.yaml"
+    answers 0 '[.workloads[].replicas] == [3]' show "$t/kv.yaml" --set StatefulSet/a.fromSample=etcd
+    ends 0 "$t/kv.yaml" --set StatefulSet/a.fromSample=etcd --survive zone
+}
+
+@test "bare Pods and an operator's resource are refused with a command that works anywhere" {
+    pod='apiVersion: v1, kind: Pod, metadata: {name: kv}, spec: {containers: [{name: a, image: etcd}]}'
+    host host a 3
+    for object in "$pod" "$pod, status: {}" "$pod, status: {phase: Running}" \
+        'apiVersion: etcd.example.org/v1, kind: EtcdCluster, metadata: {name: kv}, spec: {size: 3}'; do
+        file kv.yaml <<<"{$object}"
+        ends 2 "$t/kv.yaml"
+        ends 2 "$t/kv.yaml" -f "$t/host.yaml"
+        err_has "nines compare $sample --replicas 3,5,7"
+    done
+    NINES=$(realpath "$NINES")
+    cd "$t"
+    answers 0 '.designs | length == 3' compare $sample --replicas 3,5,7 "${quick[@]}"
+}
