@@ -171,7 +171,7 @@ static int simulate(struct cli_asked_designs *a, struct ha_comparison *c,
     if ((a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
         cli_compare_designs(&a->effort, &a->talk, c, advice, shown_losses(a, c),
                             a->page != NULL, &err) != 0 ||
-        cli_add_side_runs(&a->effort, &a->outputs, c, &a->sides, &err) != 0) {
+        cli_add_side_runs(&a->effort, &a->outputs, advice, &a->sides, &err) != 0) {
         return cli_fail(&err);
     }
     cli_progress_start(&a->talk);

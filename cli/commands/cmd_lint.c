@@ -16,6 +16,7 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/audit_view.h"
 #include "cli/views/lint_view.h"
+#include "models/advice/plan/choice_check.h"
 #include "models/advice/patches/fix_check.h"
 #include "models/lint/fix_risks.h"
 #include "models/advice/words/decision_summary.h"
@@ -258,6 +259,9 @@ static int find_prices(const struct asked *a, const struct ha_design_request *re
         const struct ha_runner runner = cli_effort_start(&effort, &a->talk);
 
         rc = ha_lint_prices_find(prices, lint, request, runner, wishes, err);
+        if (rc == 0 && cli_outputs_need(&a->outputs, CLI_FROM_TREE)) {
+            ha_check_choice(&prices->advice, runner);
+        }
         cli_progress_end();
     }
     if (rc == 0 && prices->advice.decision.n > 0) {

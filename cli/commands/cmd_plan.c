@@ -13,6 +13,7 @@
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/plan_view.h"
+#include "models/advice/plan/choice_check.h"
 #include "models/advice/words/decision_summary.h"
 #include "models/lint/fix_risks.h"
 #include "models/lint/migration.h"
@@ -108,11 +109,16 @@ static int check(struct asked *a, struct ha_plan *plan, struct sim_err *err)
 
 static int search(const struct asked *a, struct ha_plan *plan, struct sim_err *err)
 {
+    const struct ha_runner runner = cli_effort_start(&a->effort, &a->talk);
     int rc;
 
     plan->wishes.losses = a->charts != NULL ? HA_LOSE_ALL : 0;
-    plan->runner = cli_effort_start(&a->effort, &a->talk);
+    plan->runner = runner;
     rc = ha_plan_search(plan, err);
+    if (rc == 0 && cli_outputs_need(&a->outputs, CLI_FROM_TREE)) {
+        ha_check_plan_choice(plan, runner);
+        ha_advice_note_signal(&plan->advice);
+    }
     cli_progress_end();
     return rc;
 }

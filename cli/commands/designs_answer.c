@@ -9,6 +9,7 @@
 #include "cli/console/given_files.h"
 #include "cli/console/new_cluster_flags.h"
 #include "cli/console/signals.h"
+#include "models/advice/plan/choice_check.h"
 #include "models/readers/folder.h"
 #include "models/readers/running_cluster.h"
 #include "models/text/input_faults.h"
@@ -29,9 +30,10 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
 }
 
 int cli_add_side_runs(const struct cli_effort *effort,
-                      const struct cli_outputs *outputs, struct ha_comparison *c,
+                      const struct cli_outputs *outputs, struct ha_advice *advice,
                       struct ha_side_runs *runs, struct sim_err *err)
 {
+    struct ha_comparison *c = advice->asked.comparison;
     const bool lists_services = cli_outputs_need(outputs, CLI_FROM_TREE) ||
                                 cli_outputs_need(outputs, CLI_FROM_ROWS);
     const struct ha_runner runner = cli_effort_start(effort, outputs->talk);
@@ -40,6 +42,9 @@ int cli_add_side_runs(const struct cli_effort *effort,
     for (uint32_t i = 0; i < c->n && lists_services && rc == 0; i++) {
         rc = ha_side_runs_add_services(runs, &c->target[i], c->finding[i].result,
                                        &runner, err);
+    }
+    if (rc == 0 && cli_outputs_need(outputs, CLI_FROM_TREE)) {
+        ha_check_choice(advice, runner);
     }
     cli_progress_end();
     return rc;

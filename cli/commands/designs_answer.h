@@ -20,10 +20,10 @@ int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *
                         struct ha_comparison *c, struct ha_advice *advice,
                         unsigned losses, bool has_report, struct sim_err *err);
 
-/* Simulates what the outputs need beside the designs of a comparison that has been
- * run. Errors: those of side_runs.h. */
+/* Simulates what the outputs need beside a finished advice. Errors: those of
+ * side_runs.h. */
 int cli_add_side_runs(const struct cli_effort *effort,
-                      const struct cli_outputs *outputs, struct ha_comparison *c,
+                      const struct cli_outputs *outputs, struct ha_advice *advice,
                       struct ha_side_runs *runs, struct sim_err *err);
 
 /* The flags of `compare` and `report`. A report has no view in its outputs. */

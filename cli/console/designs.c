@@ -27,6 +27,7 @@
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
 #include "models/advice/words/decision_words.h"
+#include "models/variants/parameter_words.h"
 #include "models/variants/shared_store.h"
 #include "models/variants/space.h"
 
@@ -434,6 +435,9 @@ static int add_combinations(const struct cli_designs *q, struct entries *all,
         rc = ha_space_add(&space, q->vary.item[k], err);
     }
     c->assumption = ha_space_assumption(&space);
+    if (rc == 0 && i == 0) {
+        c->present_title = ha_present_words(&space, q->words.n > 1 ? base.name : NULL);
+    }
     rc = rc == 0 && ha_space_size(&space) > HA_MOST_DESIGNS ? refuse_number(err) : rc;
     for (uint32_t k = 0; rc == 0 && k < ha_space_size(&space); k++) {
         struct ha_variant variant = *given;

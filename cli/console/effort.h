@@ -63,8 +63,8 @@ struct cli_effort cli_effort_default(void);
      "service to judge: api-read (default), api-write, dns, data; or a Service"}
 
 #define CLI_ROW_SURVIVE(q)                                                             \
-    {0, "survive", CLI_OPT_CHOICE, &(q)->survive, "LOSS", HA_SURVIVES_CHOICES,         \
-     "failure that the service must tolerate"}
+    {0, "survive", CLI_OPT_FAILURES, &(q)->survive, "LOSS", HA_SURVIVES_CHOICES,       \
+     "failure that the service must tolerate; repeatable"}
 
 #define CLI_ROWS_RECOVERY(q)                                                           \
     {0, "rto", CLI_OPT_TEXT, &(q)->rto_text, "TIME", NULL,                             \

@@ -23,6 +23,7 @@
 #include "cli/console/command_line.h"
 #include "cli/console/error.h"
 #include "cli/console/given_files.h"
+#include "models/drills/tolerance.h"
 #include "models/text/shown_values.h"
 #include "models/text/suggest.h"
 #include "models/text/units.h"
@@ -180,6 +181,16 @@ static int read_choice(const struct cli_option *row, const char *text)
     return refuse(row, text, wanted);
 }
 
+static int read_failures(const struct cli_option *row, const char *text)
+{
+    int *choice = row->target;
+    const int earlier = *choice;
+    const int code = read_choice(row, text);
+
+    *choice = ha_join_survive_choices(earlier, *choice);
+    return code;
+}
+
 static int read_share(const struct cli_option *row, const char *text)
 {
     const size_t length = strlen(text);
@@ -229,6 +240,8 @@ static int read_value(const struct cli_option *row, const char *text, bool is_ne
                        *(double *)row->target > 0
                    ? CLI_PARSED
                    : refuse(row, text, "a duration with its unit: 90s, 5m, 2h, 30d");
+    case CLI_OPT_FAILURES:
+        return read_failures(row, text);
     case CLI_OPT_CHOICE:
         return read_choice(row, text);
     case CLI_OPT_END:

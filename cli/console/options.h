@@ -32,6 +32,7 @@ enum cli_option_kind {
     CLI_OPT_NUMBER,   /* double *: finite, > 0 */
     CLI_OPT_SHARE,    /* double *: "5%" or "0.05", 0 < x < 1 */
     CLI_OPT_DURATION, /* double *, seconds: "60s", "5m", "2h", "30d" */
+    CLI_OPT_FAILURES, /* int *: index into HA_SURVIVES_CHOICES; occurrences add up */
     CLI_OPT_CHOICE    /* int *: index into `choices`, words separated by '|' */
 };
 

@@ -211,7 +211,7 @@ static json_t *gap_tree(const struct ha_decision *d)
 
 static json_t *doubt_tree(const struct ha_decision *d)
 {
-    const struct ha_sensitivity *doubt = &d->choice.sensitivity;
+    const struct ha_sensitivity *doubt = &d->sensitivity;
 
     if (!doubt->changes) {
         return json_null();
@@ -264,6 +264,7 @@ json_t *cli_advice_tree(const struct ha_decision *d)
 json_t *cli_fixed_tree(const struct ha_decision *d)
 {
     json_t *list = json_array();
+    json_t *appended = json_array();
 
     for (uint32_t i = 0; i < d->n_designs; i++) {
         struct ha_advice_row row = d->row[d->design[i].row];
@@ -273,8 +274,10 @@ json_t *cli_fixed_tree(const struct ha_decision *d)
             row.fixes = ha_path_withheld(&d->path, &row.waypoint->lint);
         }
         if (row.is_fixed || row.fixes.n > 0) {
-            cli_json_push(list, row_tree(d, &row));
+            cli_json_push(row.is_appended ? appended : list, row_tree(d, &row));
         }
     }
+    json_array_extend(list, appended);
+    json_decref(appended);
     return list;
 }

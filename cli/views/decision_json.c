@@ -43,6 +43,20 @@ static json_t *effect_tree(const struct ha_risk *risk)
                                risk->stops.long_s));
 }
 
+static json_t *verdicts_tree(const struct ha_advice_row *row)
+{
+    json_t *tree = json_object();
+
+    for (enum ha_table_failure k = 0; k < HA_N_TABLE_FAILURES; k++) {
+        const struct ha_failure_verdict v = row->verdict_on[k];
+
+        cli_json_set(
+            tree, ha_tolerance_key(ha_tolerance_of_failure(k)),
+            cli_json_text_or_null(v.is_known ? ha_verdict_word(v.verdict) : NULL));
+    }
+    return tree;
+}
+
 static json_t *phases_tree(const struct ha_failover *f)
 {
     json_t *list = f != NULL ? json_array() : json_null();
@@ -146,7 +160,29 @@ static json_t *row_tree(const struct ha_decision *d, const struct ha_table_row *
                          r->row == d->summary->recommended->row
                      ? causes_tree(ha_main_causes_of(row))
                      : json_null());
+    cli_json_set(tree, "survive_verdicts", verdicts_tree(row));
     return tree;
+}
+
+/* The parts of the list of rows. Within each, the rows keep the order of the advice. */
+enum place { ADDED_FIRST, IN_ORDER, APPENDED, N_PLACES };
+
+static enum place place_of(const struct ha_advice_row *row)
+{
+    if (row->is_appended) {
+        return APPENDED;
+    }
+    return row->is_added ? ADDED_FIRST : IN_ORDER;
+}
+
+static void push_if_listed(json_t *rows, const struct ha_decision *d,
+                           const struct ha_advice_row *row)
+{
+    for (uint32_t i = 0; i < d->summary->n_listed; i++) {
+        if (d->summary->listed[i].row == row) {
+            cli_json_push(rows, row_tree(d, &d->summary->listed[i]));
+        }
+    }
 }
 
 json_t *cli_decision_tree(const struct ha_decision *d)
@@ -158,16 +194,10 @@ json_t *cli_decision_tree(const struct ha_decision *d)
     }
     json_t *rows = json_array();
 
-    /* A design that was added for the files is the last compared one of the advice, and
-     * stands first. Proposals stay last. */
-    const uint32_t first = d->row[d->start].is_added ? d->start : 0;
-    const uint32_t n_own = d->n - (d->n_designs - d->n_compared);
-
-    for (uint32_t k = 0; k < d->n; k++) {
-        for (const struct ha_table_row *r = s->listed; r < s->listed + s->n_listed;
-             r++) {
-            if (r->row == &d->shown[k < n_own ? (first + k) % n_own : k]) {
-                cli_json_push(rows, row_tree(d, r));
+    for (enum place place = 0; place < N_PLACES; place++) {
+        for (uint32_t i = 0; i < d->n; i++) {
+            if (place_of(&d->shown[i]) == place) {
+                push_if_listed(rows, d, &d->shown[i]);
             }
         }
     }

@@ -11,9 +11,21 @@
 #define FINEST_FIXED 0.02
 
 /* Designs are compared on equal terms. So if the steps to the winner buy something, all
- * designs get it, and the first two stages run again from the start. No simulation is
- * repeated for that. A single design that still misses --survive is tried again too,
- * because a paid step may make a proposal possible. */
+ * designs get it, and a design that cannot take the winner's fix gets the nodes for it.
+ * A single design that still misses --survive is tried again too, because a paid step
+ * may make a proposal possible. Returns true if the terms have changed. */
+static bool equalize(struct ha_estimates *asked, const struct ha_estimates *walked,
+                     uint32_t winner)
+{
+    if (walked->n_designs == 1 && !walked->row[walked->design->row].lacks_loss) {
+        return false;
+    }
+    return ha_estimates_share(asked, &walked->path) ||
+           ha_estimates_share_nodes(asked, walked, winner);
+}
+
+/* On new terms, the first two stages run again from the start. No simulation is
+ * repeated for that. */
 int ha_advice_find(struct ha_advice *a, struct sim_err *err)
 {
     const struct ha_estimates *walked;
@@ -25,13 +37,14 @@ int ha_advice_find(struct ha_advice *a, struct sim_err *err)
         a->asked.paid = estimates->paid; /* these need no further round */
         choice = ha_choose(estimates);
         walked = ha_walk(estimates, choice.design);
-    } while ((walked->n_designs > 1 || walked->row[walked->design->row].lacks_loss) &&
-             ha_estimates_share(&a->asked, &walked->path));
+    } while (equalize(&a->asked, walked, choice.design));
 
     const int rc = ha_decide(&a->decision, walked, choice, err);
 
-    a->decision.summary = ha_summarize(&a->decision);
-    ha_advice_note_signal(a);
+    if (!a->asked.wishes.only_chooses) {
+        a->decision.summary = ha_summarize(&a->decision);
+        ha_advice_note_signal(a);
+    }
     return rc;
 }
 
@@ -77,6 +90,7 @@ void ha_advice_begin(struct ha_advice *a, struct ha_runner runner,
         2 * most; /* for each simulation: see ha_waypoint_answer */
     a->waypoints.runner = runner;
     a->waypoints.required = wishes.path.survive;
+    a->waypoints.drills_all_busy = !wishes.judges_change;
     a->waypoints.rules = wishes.rules;
     a->waypoints.config = wishes.config;
 }

@@ -82,6 +82,9 @@ struct ha_aside {
     /* The cheapest row that is known to meet all requirements. It is set only if the
      * recommended row's verdict on the SLO is undecided. */
     const struct ha_advice_row *sure;
+    /* The cheapest row that does better on the SLO than the recommended one, but needs
+     * a site whose price is unknown. */
+    const struct ha_advice_row *with_site;
     /* A cheaper or better row that `plan` shows only as an option, because it needs a
      * migration. `migration` describes that migration. */
     const struct ha_advice_row *saving;
@@ -97,11 +100,8 @@ struct ha_aside {
 /* Describes the smallest failure that takes the service down, and the finding that
  * explains why. */
 struct ha_weakness {
-    /* Both arrays are indexed by row, and give the largest failure that a design
-     * tolerates. `survives` takes into account where the pods run today, and
-     * `surely_survives` also holds under the cautious reading of the doubts. An entry
-     * is filled only for the first row of a design, and only if that row is listed. */
-    enum ha_survives *survives, *surely_survives;
+    /* The largest failure that the design tolerates, given where its pods run today. */
+    enum ha_survives survives;
     /* The index of the row for the design that the user has, or asks about. */
     uint32_t row;
     /* Says why that design goes down, such as "redis has one replica". `finding` is the
@@ -136,6 +136,8 @@ struct ha_decision {
      * design (see struct ha_waypoints). */
     bool is_direct;
     struct ha_choice choice;
+    /* Only the JSON shows this, and only choice_check.h fills it. */
+    struct ha_sensitivity sensitivity;
     /* The rows that tables and charts show. They are the same as `row`, unless it is in
      * doubt how many pods the compared workload needs (decision/advice_question.c). */
     const struct ha_advice_row *shown;
@@ -223,6 +225,12 @@ const char *ha_advice_verdict(const struct ha_advice_row *row);
 /* Picks the fix to name first when no step was simulated. Returns the fix for the
  * largest cause of downtime, or else the fix for the most severe finding, or NULL. */
 const struct ha_step *ha_first_untried(const struct ha_decision *d);
+
+/* Returns the value of --survive that asks for this failure. */
+struct ha_tolerance ha_tolerance_of_failure(enum ha_table_failure failure);
+
+/* Returns true if a doubt leaves one of the row's failures undecided. */
+bool ha_has_doubted_cell(const struct ha_advice_row *row);
 
 /* Returns true if the service stays up on every simulated placement of its pods.
  * Returns false if that is unknown, or only due to luck. */

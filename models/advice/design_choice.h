@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The choice is the second stage of an advice (advice.h). It says which design wins,
- * why it wins, and what could change that result.
+ * and why it wins.
  */
 #ifndef HA_DESIGN_CHOICE_H
 #define HA_DESIGN_CHOICE_H
@@ -32,7 +32,6 @@ enum ha_choice_reason {
 /* Says whether another design wins when one entry of the failure catalogue, such as a
  * failure rate, is moved to an end of its uncertainty range. */
 struct ha_sensitivity {
-
     bool changes;
     /* The entry with the largest effect among those that change the winner. */
     enum ha_param param;
@@ -68,13 +67,20 @@ struct ha_choice {
     const char *frail, *frail_failure;
     /* Bit i is set if design i has lost because lint warns of one of its settings. */
     uint64_t warned;
-    struct ha_sensitivity sensitivity;
+    /* What the rule has chosen from. Both are NULL if there was nothing to choose. */
+    const struct ha_estimates *estimates;
+    const struct ha_contest *contest;
 };
 
 /* Chooses among the estimated designs by the rule in choice/choice_rule.h. If the rule
  * cannot tell a difference from noise, the two designs are simulated again with the
  * same failures. This changes none of the estimates. */
 struct ha_choice ha_choose(const struct ha_estimates *e);
+
+/* Moves entries of the failure catalogue, such as failure rates, to the ends of their
+ * uncertainty ranges, and returns one that seems to change the winner. Its verdicts on
+ * the SLO are extrapolated, so the result is only a suspicion (see choice_check.h). */
+struct ha_sensitivity ha_suspect_sensitivity(const struct ha_choice *choice);
 
 /* Returns the name that the JSON gives a reason, such as "cheapest-that-meets". */
 const char *ha_choice_reason_key(enum ha_choice_reason reason);

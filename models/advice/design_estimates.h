@@ -23,6 +23,7 @@
 #include "sim/shortage.h"
 
 #define HA_MOST_PROPOSALS 8
+#define HA_MOST_SEEDS     (HA_MOST_DESIGNS + 2)
 
 /* Describes what one failure does to the judged service. A drill simulates that failure
  * on many placements of the pods. */
@@ -43,6 +44,22 @@ struct ha_risk {
     const char *result_of;
 };
 
+/* The failures that a table has a column for. */
+enum ha_table_failure {
+    HA_NODE_FAILS,
+    HA_ZONE_FAILS,
+    HA_REGION_FAILS,
+    HA_NODE_FAILS_IN_DRAIN,
+    HA_N_TABLE_FAILURES
+};
+
+struct ha_failure_verdict {
+    bool is_known;
+    enum ha_verdict verdict;
+    /* True if a doubt or an unreadable file leaves the verdict undecided. */
+    bool is_doubted;
+};
+
 /* Holds the figures of one design, either as configured or with its fixes. The
  * recommended row includes all recommended steps. */
 struct ha_advice_row {
@@ -55,10 +72,11 @@ struct ha_advice_row {
     /* True if this is the design of the user's files, which nines has added to the
      * designs that were asked for. */
     bool is_added;
+    bool is_appended; /* See struct ha_candidate. */
     /* True if nines has proposed the design, by adding zones, nodes or members. */
     bool is_proposed;
-    /* True if it proposes further zones in a what-if that is about something else. It
-     * cannot win, and only the JSON lists it. */
+    /* True if the row cannot win, and only the JSON lists it. An example is a proposal
+     * of further zones in a what-if that is about something else. */
     bool is_unasked;
     /* True if nothing is compared, so that the title is only a file name. */
     bool is_sole;
@@ -111,6 +129,9 @@ struct ha_advice_row {
 
     /* True if the downtime is printed with a third digit; see ha_downtime_figure. */
     bool needs_third_digit;
+    /* What --survive would say about each failure of the table. */
+    struct ha_failure_verdict verdict_on[HA_N_TABLE_FAILURES];
+    /* The largest failure that is tolerated under the usual reading. */
     enum ha_survives tolerates;
     /* True if the design also passes the next larger failure after `tolerates`, but
      * only because of a lucky placement. */
@@ -152,6 +173,10 @@ struct ha_candidate {
     /* True if this is the design of the user's files, and was not among those asked
      * for. */
     bool is_added;
+    /* True if the JSON lists the design after all others. Scripts rely on the indices
+     * of the compared values and of their proposals, so further kinds of rows come
+     * last. */
+    bool is_appended;
 
     /* `root` is the design as configured, and `best` includes its fixes or steps. */
     struct ha_waypoint *root, *best;
@@ -193,6 +218,9 @@ struct ha_advice_wishes {
     /* If true, differences come from whole runs (see struct ha_waypoints). This is
      * implied if ha_runner_is_fixed holds. */
     bool is_direct;
+    /* If true, only the winner is wanted. The decision then has its rows and its
+     * choice, but no drills, patch or summary. */
+    bool only_chooses;
 };
 
 /* Holds the caveats that apply to a whole comparison. Each pointer may be NULL. */
@@ -228,8 +256,9 @@ struct ha_estimates {
     /* True if `plan` could not simulate the design of the user's files. */
     bool lacks_current;
     uint32_t n_seeds;
-    /* The designs from which nines builds its proposals. */
-    struct ha_variant seed[HA_MOST_DESIGNS];
+    /* The designs from which nines builds its proposals. In a comparison, the first
+     * n_compared of them belong to the candidates with the same indices. */
+    struct ha_variant seed[HA_MOST_SEEDS];
     /* The settings that the user varies. No proposal may change their values. */
     struct ha_words varied;
     uint32_t n_designs;
@@ -238,6 +267,8 @@ struct ha_estimates {
     uint32_t start_design;
 
     struct ha_words paid; /* The ids of the paid steps that every design gets. */
+    /* True if every design gets enough on-demand nodes for its members. */
+    bool avoids_spot;
 
     /* ---- the results, which ha_estimate fills ---- */
     /* The first n_compared designs come from the command, and the others are
@@ -279,6 +310,11 @@ const struct ha_estimates *ha_estimate(const struct ha_estimates *asked);
  * them. Returns true if at least one of them is new. */
 bool ha_estimates_share(struct ha_estimates *asked, const struct ha_path *path);
 
+/* Sets asked->avoids_spot if the winner keeps its members off spot nodes, and a rival
+ * has too few other nodes for that. Returns true if this is new. */
+bool ha_estimates_share_nodes(struct ha_estimates *asked,
+                              const struct ha_estimates *walked, uint32_t winner);
+
 /* Returns a copy whose designs and path can change without touching the original. */
 struct ha_estimates *ha_estimates_copy(const struct ha_estimates *e);
 
@@ -312,9 +348,8 @@ bool ha_adds_site(const struct ha_design *from, const struct ha_design *to);
 bool ha_shrinks_blindly(const struct ha_advice_row *from,
                         const struct ha_advice_row *to);
 
-/* Returns true if the row `to` adds a site whose price is unknown. */
-bool ha_adds_unpriced_site(const struct ha_advice_row *from,
-                           const struct ha_advice_row *to);
+/* Returns true if `to` adds a site whose price is unknown. */
+bool ha_adds_unpriced_site(const struct ha_target *from, const struct ha_target *to);
 
 /* Says whether one design is worse or better than another. `more` is the first design's
  * downtime minus the second's. The designs differ only if the confidence interval of

@@ -261,6 +261,11 @@ static void note_storage(struct ha_target *target)
 
             is_used |= w->has_volume && ha_host_class(host, w->storage_class) == class;
         }
+        if (class->provisioner == HA_STORAGE_SITE_RBD && is_used && host->n_zones > 1) {
+            NOTE(ha_assumed(HA_MAJOR, "volumes stay in their zone"),
+                 "the volumes are taken as Ceph RBD with all copies in one zone; to "
+                 "correct that, add your StorageClass to the input");
+        }
         if (class->is_guessed && is_used) {
             NOTE(ha_assumed(HA_DECISIVE, "%s performs like an SSD", class->name),
                  "storage class \"%s\" has the unknown driver %s, and gets the figures "

@@ -32,7 +32,7 @@ static const double disk_price_gb_month[] = {
     [HA_STORAGE_EBS] = 0.08,         [HA_STORAGE_GCE_PD] = 0.10,
     [HA_STORAGE_AZURE_DISK] = 0.075, [HA_STORAGE_REGIONAL] = 0.1125,
     [HA_STORAGE_NETWORK] = 0.30,     [HA_STORAGE_RBD] = 0.02,
-    [HA_STORAGE_LOCAL] = 0.02,
+    [HA_STORAGE_LOCAL] = 0.02,       [HA_STORAGE_SITE_RBD] = 0.02,
 };
 
 /* CPU in cores, memory in bytes. */

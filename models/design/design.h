@@ -112,7 +112,8 @@ enum ha_provisioner {
     HA_STORAGE_REGIONAL, /* replicated over zones: attaches in any zone */
     HA_STORAGE_NETWORK,  /* NFS, EFS, CephFS: never attached, usable everywhere */
     HA_STORAGE_RBD,      /* Ceph RBD, Longhorn: like EBS, but not tied to a zone */
-    HA_STORAGE_LOCAL     /* lost when its node is lost */
+    HA_STORAGE_LOCAL,    /* lost when its node is lost */
+    HA_STORAGE_SITE_RBD  /* like RBD, but with all copies in one zone */
 };
 
 struct ha_disk; /* models/design/disks.h */

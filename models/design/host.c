@@ -203,7 +203,8 @@ uint32_t ha_host_surges(const struct ha_host *host, uint32_t count)
 bool ha_storage_is_zonal(enum ha_provisioner provisioner)
 {
     return provisioner == HA_STORAGE_EBS || provisioner == HA_STORAGE_GCE_PD ||
-           provisioner == HA_STORAGE_AZURE_DISK || provisioner == HA_STORAGE_LOCAL;
+           provisioner == HA_STORAGE_AZURE_DISK || provisioner == HA_STORAGE_LOCAL ||
+           provisioner == HA_STORAGE_SITE_RBD;
 }
 
 /* An unknown driver is taken as that of the provider. Only in a host file, which
@@ -372,6 +373,10 @@ static void use_provider_class(struct ha_host_reader *r)
     class->name = r->provider->class_name;
     class->is_default = true;
     class->provisioner = ha_driver_find(r->provider->provisioner, NULL)->kind;
+    /* Nothing says that the user's storage is stretched across sites. */
+    if (class->provisioner == HA_STORAGE_RBD) {
+        class->provisioner = HA_STORAGE_SITE_RBD;
+    }
     class->disk = ha_disk_find(r->provider->provisioner, NULL);
     class->object = make_class(r->in.arena, r->provider->provisioner, class, NULL);
     r->out->n_classes = 1;

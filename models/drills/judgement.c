@@ -411,8 +411,9 @@ struct ha_input_evidence ha_drilled_evidence_of(struct sim_arena *arena,
 {
     struct ha_drilled fresh = {.knows_zones = false};
     struct ha_input_evidence e = ha_input_evidence_of(arena, &c);
-    const unsigned due =
-        needed.loss > HA_SURVIVES_NONE ? losses_of(needed) & e.loose_losses : 0;
+    /* Every requirement includes a node failure. */
+    const unsigned losses = losses_of(needed) | HA_LOSE_NODE;
+    const unsigned due = needed.loss > HA_SURVIVES_NONE ? losses & e.loose_losses : 0;
 
     c.own.drilled = c.own.drilled != NULL ? c.own.drilled : &fresh;
     for (unsigned kind = HA_LOSE_NODE; kind <= HA_LOSE_ZONES; kind *= 2) {

@@ -174,6 +174,16 @@ struct ha_tolerance ha_tolerance_of_choice(int index)
     return choices[index > 0 ? index : 0].tolerance;
 }
 
+int ha_join_survive_choices(int first, int second)
+{
+    const struct ha_tolerance a = ha_tolerance_of_choice(first);
+    const struct ha_tolerance b = ha_tolerance_of_choice(second);
+    const struct ha_tolerance both = {a.loss > b.loss ? a.loss : b.loss,
+                                      a.has_drain || b.has_drain};
+
+    return (int)(choice_of(both) - choices);
+}
+
 const char *ha_tolerance_words(struct ha_tolerance tolerance)
 {
     return choice_of(tolerance)->words;

@@ -71,6 +71,9 @@ bool ha_target_is_routed(const struct ha_target *target);
  * gives the tolerance "none". */
 struct ha_tolerance ha_tolerance_of_choice(int index);
 
+/* Returns the index of the choice that requires all failures of two such indices. */
+int ha_join_survive_choices(int first, int second);
+
 /* Returns the failures in words, such as "a zone outage and a node failure during a
  * drain". */
 const char *ha_tolerance_words(struct ha_tolerance tolerance);

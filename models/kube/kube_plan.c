@@ -33,7 +33,8 @@ static void plan_storage(struct ha_kube_workload *load, const struct ha_host *ho
     load->is_local = by == HA_STORAGE_LOCAL;
     load->is_attachable = by != HA_STORAGE_LOCAL && by != HA_STORAGE_NETWORK;
     load->is_zonal = ha_storage_is_zonal(by);
-    load->is_cloud_disk = load->is_attachable && by != HA_STORAGE_RBD;
+    load->is_cloud_disk =
+        load->is_attachable && by != HA_STORAGE_RBD && by != HA_STORAGE_SITE_RBD;
     load->provisioner = (uint8_t)by;
 }
 

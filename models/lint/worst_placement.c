@@ -220,7 +220,8 @@ uint32_t ha_lint_min_domains(const struct ha_lint_pods *pods, const char *key)
 /* Below minDomains, the scheduler allows only one pod in each domain. If a drained node
  * has several, the first stays Pending and a PodDisruptionBudget holds the rest, so the
  * drain never ends. A drain takes a zone away only with its last node, and never from a
- * StatefulSet, whose constraint counts cordoned nodes too. */
+ * StatefulSet, whose constraint counts cordoned nodes too. Nor does an upgrade take a
+ * node away if its replacement joins first, which lets a quorum keep its spread. */
 void ha_lint_fix_min_domains(struct ha_lint *lint, const struct ha_lint_pods *pods,
                              const char *key, const char *path, uint32_t n_wanted)
 {
@@ -229,10 +230,12 @@ void ha_lint_fix_min_domains(struct ha_lint *lint, const struct ha_lint_pods *po
     const bool keeps_zones =
         is_zone(key) && (w->is_statefulset ||
                          ha_seating_count(lint->seating, w, false).n_even >= 2 * n);
+    const bool is_replaced_first =
+        !is_zone(key) && pods->quorum != NULL && lint->design->host.drain_surges;
 
     SIM_CHECK(n_wanted <= n);
-    if (n_wanted > 1 &&
-        (keeps_zones || n_wanted < n || (w->replicas <= n && w->most_replicas <= n))) {
+    if (n_wanted > 1 && (keeps_zones || is_replaced_first || n_wanted < n ||
+                         (w->replicas <= n && w->most_replicas <= n))) {
         ha_lint_fix(lint, "%s.minDomains=%u", path, n_wanted);
         if (n_wanted > ha_lint_enough_domains(pods)) {
             ha_lint_name_fix(lint, HA_CURE_FOR_DRAINS);

@@ -35,6 +35,9 @@ struct ha_comparison {
     /* If a target's title ends with its number of nodes, this is the title without it.
      * Otherwise it is NULL. */
     const char *bare_title[HA_MOST_DESIGNS];
+    /* The values that the files have for the varied parameters other than the replicas,
+     * such as "3 zones"; or NULL. */
+    const char *present_title;
     uint32_t n_common; /* settings with which all requests begin: those of --set */
     uint32_t teacher;  /* index of the design that is simulated first, as if alone */
     uint32_t baseline; /* index; n_targets: each design against the one before */

@@ -14,7 +14,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/node_edit.h"
+#include "models/kube/kube_plan.h"
 #include "models/inputs/input_range.h"
+#include "models/lint/lint.h"
 #include "models/text/shown_values.h"
 
 #define CATALOG    "catalog."
@@ -103,7 +106,7 @@ static const char *workload_words(const struct ha_space *s, const struct ha_work
 static bool has_namesake(const struct ha_space *space, const struct ha_parameter *p)
 {
     for (uint32_t i = 0; i < space->n; i++) {
-        if (&space->parameter[i] != p &&
+        if (space->parameter[i].name != p->name &&
             owner_of(space->base, space->parameter[i].name) ==
                 owner_of(space->base, p->name) &&
             strcmp(ha_parameter_words(&space->parameter[i]).s,
@@ -112,6 +115,11 @@ static bool has_namesake(const struct ha_space *space, const struct ha_parameter
         }
     }
     return false;
+}
+
+static const char *nodes_words(struct sim_arena *arena, uint32_t n)
+{
+    return sim_arena_printf(arena, "%u node%s", n, n == 1 ? "" : "s");
 }
 
 /* The value is true, false or a share of the nodes. */
@@ -149,6 +157,9 @@ const char *ha_parameter_value_words(const struct ha_space *space,
         return ha_replicas_title(space->arena, space->base,
                                  (uint32_t)strtoul(p->values.item[at], NULL, 10));
     }
+    if (p->kind == &ha_vary_nodes && space->base->host.is_dedicated) {
+        return nodes_words(space->arena, (uint32_t)strtoul(value, NULL, 10));
+    }
     for (size_t i = 0; i < sizeof(units) / sizeof(*units); i++) {
         if (p->kind == units[i].kind) {
             return sim_arena_printf(space->arena, "%s %s", value,
@@ -172,4 +183,107 @@ const char *ha_parameter_value_words(const struct ha_space *space,
                             entry != NULL ? key_words(entry + strlen(CATALOG)).s
                                           : ha_parameter_words(p).s,
                             value);
+}
+
+/* ---- the present values ---- */
+
+/* Returns a node's instance type, or else its size as --node-type takes it. */
+static const char *type_of(struct sim_arena *arena, const struct ha_host_node *node)
+{
+    const struct ha_node_usage size = ha_node_capacity(node);
+
+    if (*ha_node_type(node->object) != '\0') {
+        return ha_node_type(node->object);
+    }
+    return sim_arena_printf(arena, "%gx%.0fGi", (double)size.amount[0] / 1000,
+                            (double)size.amount[1] / (1 << 30));
+}
+
+static const char *workers_type(struct sim_arena *arena, const struct ha_host *host)
+{
+    const char *type = NULL;
+
+    for (const struct ha_host_node *n = host->node; n < host->node + host->n_nodes;
+         n++) {
+        if (!n->is_worker) {
+            continue;
+        }
+        if (type == NULL) {
+            type = type_of(arena, n);
+        } else if (strcmp(type, type_of(arena, n)) != 0) {
+            return "mixed";
+        }
+    }
+    return type;
+}
+
+static double spot_percent(const struct ha_host *host)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < host->n_nodes; i++) {
+        n += host->node[i].is_worker && ha_kube_is_spot(host->node[i].object);
+    }
+    return n > 0 ? 100.0 * n / host->workers.n : 0;
+}
+
+/* A path can lead into the values, a manifest or the host. */
+static const char *path_value(const struct ha_space *s, const struct ha_parameter *p)
+{
+    const struct ha_lint files = {.design = s->base, .arena = s->arena};
+    const char *value = ha_yaml_text(ha_lint_written(&files, p->name), p->now);
+
+    return value != NULL ? ha_shown_value(p->name, value) : NULL;
+}
+
+/* Returns the base design's value as it may be printed, or NULL or "" if it has no
+ * single one. `now` has it only for the parameters that a plan tries by itself. */
+static const char *present_value(const struct ha_space *s, const struct ha_parameter *p)
+{
+    if (p->kind == NULL) {
+        return path_value(s, p);
+    }
+    if (p->kind == &ha_vary_nodeType) {
+        return workers_type(s->arena, &s->base->host);
+    }
+    if (p->kind == &ha_vary_spot) {
+        return sim_arena_printf(s->arena, "%.0f%%", spot_percent(&s->base->host));
+    }
+    if (p->kind == &ha_vary_volumeClass) {
+        return ha_vary_dataClass.now(s->arena, s->base);
+    }
+    return p->now;
+}
+
+static const char *present_words(const struct ha_space *s, struct ha_parameter p)
+{
+    const char *value = present_value(s, &p);
+
+    if (p.kind == &ha_vary_store) {
+        return s->base->vcluster.store->title;
+    }
+    if (value != NULL && *value != '\0') {
+        p.shown[0] = p.values.item[0] = value;
+        return ha_parameter_value_words(s, &p, 0);
+    }
+    if (p.kind == &ha_vary_nodes) {
+        return nodes_words(s->arena, s->base->host.n_nodes);
+    }
+    return sim_arena_printf(s->arena, "the existing %s", ha_parameter_words(&p).s);
+}
+
+const char *ha_present_words(const struct ha_space *space, const char *first)
+{
+    const char *text = first != NULL ? sim_arena_strdup(space->arena, first) : NULL;
+
+    for (uint32_t i = 0; i < space->n; i++) {
+        if (space->parameter[i].kind == &ha_vary_allReplicas) {
+            continue;
+        }
+        const char *own =
+            ha_printable(space->arena, present_words(space, space->parameter[i]));
+
+        text = text != NULL ? sim_arena_printf(space->arena, "%s, %s", text, own) : own;
+    }
+    return text;
 }

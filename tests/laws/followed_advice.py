@@ -94,6 +94,43 @@ def random_host(rng):
              "nodePools": pools}]
 
 
+def random_etcd(rng):
+    """Plain etcd as people write it, often without a probe, a PDB or a placement rule."""
+    n = rng.choice([3, 3, 5])
+    peers = ",".join(f"etcd-{i}=http://etcd-{i}.etcd:2380" for i in range(n))
+    objects = workload(rng, "etcd", "StatefulSet", n, {
+        "image": "quay.io/coreos/etcd:v3.5.17", "ports": [{"containerPort": 2379}],
+        "args": ["--data-dir=/data", "--listen-client-urls=http://0.0.0.0:2379",
+                 f"--initial-cluster={peers}"],
+        "readinessProbe": {"tcpSocket": {"port": 2379}},
+        "volumeMounts": [{"name": "data", "mountPath": "/data"}]})
+    objects[1]["spec"].update(clusterIP="None", ports=[{"port": 2379}])
+    objects[0]["spec"]["podManagementPolicy"] = rng.choice(["Parallel", "OrderedReady"])
+    if rng.random() < 0.3:
+        objects.append({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+                        "metadata": {"name": "etcd"},
+                        "spec": {"maxUnavailable": 1, "selector": objects[0]["spec"]["selector"]}})
+    return objects
+
+
+def roughen(rng, design, host):
+    """Gives a design and its host the gaps of real inputs. It is a step of its own, so that a seed
+    which once found a fault keeps its case."""
+    for tree in design:
+        if "template" in tree.get("spec", {}) and rng.random() < 0.6:
+            del tree["spec"]["template"]["spec"]["containers"][0]["readinessProbe"]
+    if rng.random() < 0.6:
+        del host["usage"]
+    if rng.random() < 0.3:
+        host["zones"] = ["a"]
+        host["nodePools"][0]["count"] = rng.randint(3, 7)
+    elif len(host["nodePools"]) > 1:
+        host["nodePools"][0]["count"] = rng.randint(1, 2)
+    if rng.random() < 0.25:
+        driver = rng.choice(["nfs.csi.k8s.io", "rbd.csi.ceph.com"])
+        host["storageClasses"] = [{"name": "shared", "provisioner": driver, "default": True}]
+
+
 def block_yaml(value, indent=""):
     """The lines of a map or list, as people write them."""
     for key, item in value.items() if isinstance(value, dict) else enumerate(value):

@@ -4,13 +4,14 @@
  *
  * 1. A design is out if it misses a requirement that another one meets, or gives up a
  *    failure that the present design tolerates, or headroom that today's cluster has.
- *    So is one on spot machines alone, unless all designs are.
+ *    So is one on spot machines alone, unless all designs are. A site without a price
+ *    is out unless a required failure needs it.
  * 2. Of the others, those are good enough that meet the SLO. If none does, those are
  *    that come within 5% of the least downtime, or of the cheapest one that does. But
  *    only a requirement buys a site, or members beyond three, even free ones.
  * 3. The cheapest good design wins, but not with a setting that lint warns of, if the
- *    same topology is good without it. A quorum of two, or one on spot machines, gives
- *    way to any good design.
+ *    same topology is good without it. An even quorum, one on spot machines, and a
+ *    design whose price is unsure give way to any good design.
  * 4. A change has a cost of its own. So a present design that is good enough stays,
  *    unless another one is clearly cheaper, or better at the same price.
  * 5. Designs within 5% of that winner in downtime, and 10% in price, are a tie. The one
@@ -27,6 +28,63 @@
 #include <math.h>
 
 #include "sim/check.h"
+
+/* The force of an objection says which rival without it takes the design's place. */
+enum force {
+    BARS,               /* The design never wins. */
+    YIELDS_TO_ANY,      /* Any rival does, even one that misses --survive. */
+    YIELDS_TO_CURRENT,  /* Any eligible rival does, or else the current design. */
+    YIELDS_TO_ELIGIBLE, /* A rival must be as close to meeting --survive. */
+    YIELDS_TO_GOOD,     /* A rival must also do as well on the SLO. */
+    YIELDS_TO_DEARER,   /* It must also be near the least downtime, at any price. */
+    WARNS               /* It must also tolerate as much: see drop_warned. */
+};
+
+static const enum force force_of[HA_N_OBJECTIONS] = {
+    [HA_OVER_BUDGET] = BARS,
+    [HA_UNASKED_ZONES] = BARS,
+    [HA_ONLY_ESCAPES_FREEZE] = BARS,
+    [HA_CANNOT_MIGRATE] = BARS,
+    [HA_ONLY_SPOT] = YIELDS_TO_ANY,
+    [HA_GIVES_UP_FAILURE] = YIELDS_TO_CURRENT,
+    [HA_GIVES_UP_HEADROOM] = YIELDS_TO_CURRENT,
+    [HA_UNPRICED_SITE] = YIELDS_TO_ELIGIBLE,
+    [HA_FURTHER_SITE] = YIELDS_TO_GOOD,
+    [HA_UNPRICED_PROPOSAL] = YIELDS_TO_DEARER,
+    [HA_UNSURE_SAVING] = YIELDS_TO_DEARER,
+    [HA_ESTIMATED_PRICE] = YIELDS_TO_DEARER,
+    [HA_UNSOUND_QUORUM] = WARNS};
+
+static bool has_force(const struct ha_contender *o, enum force force)
+{
+    for (int k = 0; k < HA_N_OBJECTIONS; k++) {
+        if (o->has[k] && force_of[k] == force) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ha_is_barred(const struct ha_contender *o)
+{
+    return has_force(o, BARS);
+}
+
+/* For each objection of this force in turn, the designs that have it stop being good,
+ * provided that a good design without it remains. */
+static void yield(struct ha_contest *c, enum force force)
+{
+    for (int k = 0; k < HA_N_OBJECTIONS; k++) {
+        bool has_rival = false;
+
+        for (uint32_t i = 0; force_of[k] == force && i < c->n; i++) {
+            has_rival |= c->offer[i].is_good && !c->offer[i].has[k];
+        }
+        for (uint32_t i = 0; has_rival && i < c->n; i++) {
+            c->offer[i].is_good &= !c->offer[i].has[k];
+        }
+    }
+}
 
 static bool needs_licence(const struct ha_contender *now,
                           const struct ha_contender *other)
@@ -175,16 +233,6 @@ static void keep_near_least(struct ha_contest *c)
     }
 }
 
-/* Leaves no good design with a further site, if another one is good without. */
-static void keep_sites(struct ha_contest *c)
-{
-    for (const struct ha_contender *o = c->offer; o < c->offer + c->n; o++) {
-        for (uint32_t i = 0; o->is_good && !o->adds_site && i < c->n; i++) {
-            c->offer[i].is_good &= !c->offer[i].adds_site;
-        }
-    }
-}
-
 /* Leaves no good design that has more members than another, but the present one. Among
  * designs that meet the SLO, one with more members stays if it is cheaper. */
 static void keep_fewest_members(struct ha_contest *c, bool is_met)
@@ -203,6 +251,14 @@ static void keep_fewest_members(struct ha_contest *c, bool is_met)
  * load. Designs of different topologies are not compared in this way: lint also warns
  * of a single replica, which may well meet the user's SLO. But an unsound quorum gives
  * way to any design. */
+static bool is_sounder(const struct ha_contender *o, const struct ha_contender *than)
+{
+    if (has_force(o, WARNS) != has_force(than, WARNS)) {
+        return has_force(than, WARNS);
+    }
+    return o->topology == than->topology && o->n_warnings < than->n_warnings;
+}
+
 static void drop_warned(struct ha_contest *c)
 {
     for (uint32_t i = 0; i < c->n; i++) {
@@ -211,12 +267,8 @@ static void drop_warned(struct ha_contest *c)
         own->is_warned = false;
         for (uint32_t k = 0; own->is_good && k < c->n; k++) {
             const struct ha_contender *other = &c->offer[k];
-            const bool is_sounder = (own->is_unsound && !other->is_unsound) ||
-                                    (other->topology == own->topology &&
-                                     other->is_unsound == own->is_unsound &&
-                                     other->n_warnings < own->n_warnings);
 
-            own->is_warned |= other->is_good && is_sounder &&
+            own->is_warned |= other->is_good && is_sounder(other, own) &&
                               other->tolerance >= own->tolerance &&
                               !ha_surely_less(c, i, k, HA_WORTH_FRAC);
         }
@@ -250,12 +302,13 @@ static bool mark_good(struct ha_contest *c, bool migrates_freely)
     for (uint32_t i = 0; i < c->n; i++) {
         c->offer[i].is_good &= c->offer[i].upheaval <= least;
     }
-    keep_sites(c);
+    yield(c, YIELDS_TO_GOOD);
     keep_fewest_members(c, is_any_met);
     if (!is_any_met) {
         keep_near_least(c);
     }
     drop_warned(c);
+    yield(c, YIELDS_TO_DEARER);
     return is_any_met;
 }
 
@@ -307,7 +360,7 @@ static bool is_worth_a_change(struct ha_contest *c, uint32_t i)
 static bool is_tie(struct ha_contest *c, uint32_t i, uint32_t leader)
 {
     const struct ha_contender *first = &c->offer[leader];
-    const double leeway_usd = HA_TIED_PRICE_FRAC * fmod(first->price, HA_UNKNOWN_USD);
+    const double leeway_usd = HA_TIED_PRICE_FRAC * first->price;
 
     return c->offer[i].is_good &&
            (c->offer[i].keeps_store || !needs_licence(first, &c->offer[i])) &&
@@ -422,15 +475,42 @@ static bool is_unproven(const struct ha_contest *c, uint32_t i)
 
     return i != c->present && c->offer[i].shortfall >= now->shortfall &&
            (c->offer[i].is_unreliable ||
-            (now->is_unreliable && now->shortfall == 0 && !now->is_barred &&
+            (now->is_unreliable && now->shortfall == 0 && !ha_is_barred(now) &&
              c->offer[i].estimate_s.high >= now->estimate_s.low));
 }
 
-struct ha_winner ha_contest_choose(struct ha_contest *c, bool migrates_freely)
+/* Step 1 of the rule. Every design starts as good, and is out if it has to yield. */
+static void mark_out(struct ha_contest *c)
 {
-    bool has_on_demand = false;
+    struct ha_contender *end = c->offer + c->n;
     int least = INT_MAX;
 
+    for (struct ha_contender *o = c->offer; o < end; o++) {
+        o->is_good = !ha_is_barred(o);
+    }
+    yield(c, YIELDS_TO_ANY);
+    for (const struct ha_contender *o = c->offer; o < end; o++) {
+        if (o->is_good && o->shortfall < least) {
+            least = o->shortfall;
+        }
+    }
+    for (uint32_t i = 0; i < c->n; i++) {
+        struct ha_contender *o = &c->offer[i];
+
+        if (o->shortfall > least || o->is_passed_over || is_unproven(c, i)) {
+            o->is_good = false;
+        }
+    }
+    yield(c, YIELDS_TO_ELIGIBLE);
+    for (struct ha_contender *o = c->offer; o < end; o++) {
+        o->is_out = !o->is_good;
+    }
+}
+
+/* A design that gives something up is passed over only after it has won, so that the
+ * answer can say why it was not chosen. */
+struct ha_winner ha_contest_choose(struct ha_contest *c, bool migrates_freely)
+{
     for (uint32_t turn = 0; c->lacks_present && turn < c->n; turn++) {
         if (turn == 0 || c->offer[c->order[turn]].price < c->offer[c->present].price) {
             c->present = c->order[turn];
@@ -438,29 +518,20 @@ struct ha_winner ha_contest_choose(struct ha_contest *c, bool migrates_freely)
     }
     SIM_CHECK(c->present < c->n);
     for (uint32_t i = 0; i < c->n; i++) {
-        has_on_demand |= !c->offer[i].is_only_spot;
-    }
-    for (struct ha_contender *o = c->offer; o < c->offer + c->n; o++) {
-        o->is_passed_over = false;
-        o->is_out = o->is_barred || (has_on_demand && o->is_only_spot);
-        if (!o->is_out && o->shortfall < least) {
-            least = o->shortfall;
-        }
-    }
-    for (uint32_t i = 0; i < c->n; i++) {
-        c->offer[i].is_out |= c->offer[i].shortfall > least || is_unproven(c, i);
+        c->offer[i].is_passed_over = false;
     }
     for (;;) {
+        mark_out(c);
+
         const struct ha_winner choice = find_cheapest(c, migrates_freely);
 
         if (choice.design == c->n) {
             return (struct ha_winner){c->present, HA_ADVICE_PRESENT};
         }
         if (choice.design == c->present ||
-            (!c->offer[choice.design].gives_up_failure &&
-             c->offer[choice.design].lost_headroom == HA_SURVIVES_NONE)) {
+            !has_force(&c->offer[choice.design], YIELDS_TO_CURRENT)) {
             return choice;
         }
-        c->offer[choice.design].is_out = c->offer[choice.design].is_passed_over = true;
+        c->offer[choice.design].is_passed_over = true;
     }
 }

@@ -11,10 +11,6 @@
 
 #include "models/advice/design_choice.h"
 
-/* This value is used if the price of a site or of nodes is unknown. It exceeds any real
- * price. */
-#define HA_UNKNOWN_USD 1e9
-
 /* Two designs can tie only if their prices differ by less than this share. */
 #define HA_TIED_PRICE_FRAC 0.1
 
@@ -25,6 +21,31 @@ enum ha_upheaval {
      * etcd gets more members. */
     HA_MIGRATES_IN_STORE,
     HA_MOVES_STORE
+};
+
+/* What can speak against a design, whatever its downtime and its price are. The table
+ * `force_of` in choice_rule.c says how much each objection weighs. */
+enum ha_row_objection {
+    HA_OVER_BUDGET,
+    HA_UNASKED_ZONES, /* It adds zones in a what-if that is about something else. */
+    /* It changes the store only to avoid the syncer's freeze, which may occur there
+     * too. */
+    HA_ONLY_ESCAPES_FREEZE,
+    HA_CANNOT_MIGRATE, /* The running cluster cannot be changed into this design. */
+    HA_ONLY_SPOT,      /* A needed workload can run only on spot nodes. */
+    /* It does not tolerate a failure that the current design tolerates. */
+    HA_GIVES_UP_FAILURE,
+    HA_GIVES_UP_HEADROOM, /* Its cluster lacks headroom that today's cluster has. */
+    HA_UNPRICED_SITE,     /* It adds a site whose price is unknown. */
+    HA_FURTHER_SITE,      /* It adds a zone outside a cloud. */
+    HA_UNPRICED_PROPOSAL, /* nines has added nodes or pods, and knows no prices. */
+    /* It removes nodes whose load is unknown, or replaces nodes whose price is an
+     * estimate. */
+    HA_UNSURE_SAVING,
+    HA_ESTIMATED_PRICE,
+    /* A quorum has an even number of members, or has members on spot nodes. */
+    HA_UNSOUND_QUORUM,
+    HA_N_OBJECTIONS
 };
 
 /* Holds what the rule knows about one design with its fixes. */
@@ -49,30 +70,20 @@ struct ha_contender {
     /* The size of the design's quorums (ha_quorum_size), or 0 if they may be too
      * small. */
     uint32_t n_members;
-    bool adds_site; /* True if the design adds a zone outside a cloud. */
+    bool has[HA_N_OBJECTIONS];
     enum ha_upheaval upheaval;
     bool keeps_store; /* True if the design has the backing store that runs today. */
-    bool is_licensed, is_only_spot;
-    /* True if the design may not win whatever its figures are, for example because
-     * it exceeds --budget. */
-    bool is_barred;
+    bool is_licensed;
     bool is_unreliable; /* True if the downtime cannot be trusted. */
     /* True if the figures depend on an assumption about something that the input leaves
      * open. */
     bool rests_on_guess;
-    /* True if the design does not tolerate a failure that the current design
-     * tolerates. */
-    bool gives_up_failure;
-    /* The failure for which today's cluster has headroom, and the design's has none. */
-    enum ha_survives lost_headroom;
     struct ha_outcomes outcomes;
     /* The number of lint warnings and errors that remain after the fixes. */
     uint32_t n_warnings;
     /* A hash of the numbers of pods, nodes and zones. Designs that differ only in other
      * settings have the same hash. */
     uint64_t topology;
-    /* True if a quorum has two members, or has members on spot nodes. */
-    bool is_unsound;
 
     /* ---- the results, which the rule sets ---- */
     /* True if the design cannot win, for example because it exceeds --budget or misses
@@ -126,6 +137,9 @@ struct ha_winner {
 /* Returns the design to recommend, and the reason. Unless `migrates_freely` is set, a
  * design that needs a migration wins only if a requirement calls for it. */
 struct ha_winner ha_contest_choose(struct ha_contest *c, bool migrates_freely);
+
+/* Returns true if an objection keeps the design from winning against any rival. */
+bool ha_is_barred(const struct ha_contender *o);
 
 /* Returns true if design i has less downtime than design k by more than the share
  * `frac`, and noise does not explain the difference. It may set c->wanted. */

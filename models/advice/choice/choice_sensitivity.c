@@ -387,15 +387,19 @@ static bool try_delays(struct search *s, bool is_worse)
            bisect(s, param, n, is_worse);
 }
 
-struct ha_sensitivity ha_find_sensitivity(const struct ha_estimates *e,
-                                          const struct ha_contest *contest,
-                                          uint32_t chosen)
+struct ha_sensitivity ha_suspect_sensitivity(const struct ha_choice *choice)
 {
+    const struct ha_estimates *e = choice->estimates;
+    const uint32_t chosen = choice->design;
+
+    if (e == NULL) {
+        return (struct ha_sensitivity){.changes = false};
+    }
     struct ha_input_range *range =
         sim_arena_calloc(e->arena, e->n_designs, sizeof(*range));
     struct search s = {
         .e = e,
-        .contest = contest,
+        .contest = choice->contest,
         .chosen = chosen,
         .factor = sim_arena_calloc(e->arena, e->n_designs, sizeof(double)),
         .is_rival = sim_arena_calloc(e->arena, e->n_designs, sizeof(bool))};

@@ -5,13 +5,6 @@
 
 #include "models/advice/choice/choice_rule.h"
 
-/* Moves entries of the failure catalogue, such as failure rates, to the ends of their
- * uncertainty ranges. The result says whether another design then wins instead of
- * `chosen`. */
-struct ha_sensitivity ha_find_sensitivity(const struct ha_estimates *e,
-                                          const struct ha_contest *contest,
-                                          uint32_t chosen);
-
 /* Returns the index of the design that wins if the downtime of each design i is
  * multiplied by factor[i]. That is `chosen`, unless another design clearly replaces
  * it. */

@@ -9,14 +9,11 @@
 
 #include "models/advice/choice/choice_sensitivity.h"
 #include "models/advice/choice/choice_rule.h"
+#include "models/advice/choice/row_objections.h"
 #include "models/advice/estimates/estimates_internal.h"
 #include "models/advice/estimates/proposals.h"
 #include "models/advice/verdict.h"
 #include "models/design/fingerprint.h"
-#include "models/design/syncer.h"
-#include "models/fleet/fleet_load.h"
-#include "models/readers/control_plane_balancer.h"
-#include "models/readers/host_notes.h"
 
 const char *ha_choice_reason_key(enum ha_choice_reason reason)
 {
@@ -88,56 +85,6 @@ static bool is_surely_less(const struct ha_estimates *e, struct ha_contest *c,
 
 /* ---- the table ---- */
 
-static const char *node_type_of(const struct ha_advice_row *row)
-{
-    return ha_yaml_text_at(row->finding.target->design.host_values, "whatIf.nodeType");
-}
-
-/* Does the row replace workers whose price nines has only guessed? */
-static bool replaces_guess(const struct ha_advice_row *now,
-                           const struct ha_advice_row *row)
-{
-    const struct ha_host *host = &now->finding.target->design.host;
-    bool is_guess = false;
-
-    for (uint32_t i = 0; i < host->n_nodes; i++) {
-        is_guess |= host->node[i].is_worker && host->node[i].is_price_estimate;
-    }
-    return is_guess && strcmp(node_type_of(now), node_type_of(row)) != 0;
-}
-
-/* Without prices, the number of pods stands for the price. No estimated price makes
- * another type cheaper, whichever side has it. A proposal without a price is dearer
- * than all others. */
-static double price_of(const struct ha_estimates *e, const struct ha_advice_row *row,
-                       uint32_t n_pods)
-{
-    const struct ha_advice_row *now = &e->row[e->start];
-    /* Removing the user's nodes saves nothing for sure while their load is unknown. */
-    const bool is_blind = !e->is_search &&
-                          !now->finding.target->design.host.is_default &&
-                          ha_shrinks_blindly(now, row);
-    double usd_month = row->usd_month;
-
-    if (!e->has_prices) {
-        return n_pods + (row->is_proposed ? HA_UNKNOWN_USD : 0);
-    }
-    for (uint32_t i = 0; i < e->n; i++) {
-        const bool is_present = e->row[i].written == e->start;
-
-        if ((is_present && (replaces_guess(&e->row[i], row) || is_blind)) ||
-            (row->finding.target->cost.is_estimate &&
-             !e->row[i].finding.target->cost.is_estimate &&
-             !replaces_guess(&e->row[e->start], &e->row[i]))) {
-            usd_month = fmax(usd_month, e->row[i].usd_month + 2 * HA_LEAST_USD);
-        }
-    }
-    if (row->is_proposed && ha_adds_unpriced_site(&e->row[e->start], row)) {
-        usd_month += HA_UNKNOWN_USD;
-    }
-    return usd_month;
-}
-
 /* A size with too few nodes gives way to the same size on enough nodes. But the user
  * may keep a design that meets a requirement, or that tolerates a node failure. */
 static bool lacks_nodes(const struct ha_estimates *e, const struct ha_candidate *d)
@@ -167,21 +114,6 @@ static int shortfall(const struct ha_estimates *e, const struct ha_candidate *d)
            (needed.has_drain && !ha_waypoint_survives_drain(e->all, row->waypoint));
 }
 
-/* Counts the warnings and errors of one rule. */
-static uint32_t count_warnings(const struct ha_lint *lint,
-                               const struct ha_lint_rule *rule)
-{
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < lint->n; i++) {
-        const struct ha_lint_finding *f = &lint->finding[i];
-
-        n += f->ignored == NULL && ha_severity_of(f) > HA_SEVERITY_NOTE &&
-             f->rule == rule;
-    }
-    return n;
-}
-
 /* Counts the warnings that a design keeps after its fixes, of one rule or with NULL of
  * all. A rule that all compared designs break alike says nothing about the values that
  * are compared, even if only some of them need its fix. */
@@ -192,57 +124,17 @@ static uint32_t own_warnings(const struct ha_estimates *e, const struct ha_lint 
 
     for (const struct ha_lint_rule *r = ha_lint_rules;
          r < ha_lint_rules + HA_N_LINT_RULES; r++) {
-        const uint32_t n_first = count_warnings(&e->design->root->lint, r);
+        const uint32_t n_first = ha_count_warnings(&e->design->root->lint, r);
         bool is_shared = n_first > 0;
 
         for (uint32_t i = 1; i < e->n_compared && is_shared; i++) {
-            is_shared = count_warnings(&e->design[i].root->lint, r) == n_first;
+            is_shared = ha_count_warnings(&e->design[i].root->lint, r) == n_first;
         }
         if (!is_shared && (rule == NULL || r == rule)) {
-            n += count_warnings(lint, r);
+            n += ha_count_warnings(lint, r);
         }
     }
     return n;
-}
-
-/* Returns the largest failure after which a design's cluster still holds its load. */
-static enum ha_survives headroom_of(const struct ha_design *design)
-{
-    const struct ha_host *host = &design->host;
-
-    if (ha_host_usage(host) > 1 - 1.0 / host->workers.n) {
-        return HA_SURVIVES_NONE;
-    }
-    return host->n_zones > 1 && ha_fleet_warning(design) == NULL ? HA_SURVIVES_ZONE
-                                                                 : HA_SURVIVES_NODE;
-}
-
-/* Returns the failure for which a smaller cluster no longer has today's headroom,
- * unless --survive asks for less. More replicas on the same nodes may use it up: that
- * is what it is for, and the answer warns of it. */
-static enum ha_survives find_lost_headroom(const struct ha_path *today,
-                                           const struct ha_waypoint *other)
-{
-    const struct ha_target *now = today->start->variant.target;
-    const struct ha_target *then = other->variant.target;
-    const struct ha_lint_rule *no_room = &ha_lint_rules[HA_LINT_no_room];
-
-    if (other->variant.refusal != NULL || !now->has_design || !then->has_design ||
-        now->design.host.is_dedicated ||
-        (then->design.host.n_nodes >= now->design.host.n_nodes &&
-         then->cost.host >= now->cost.host)) {
-        return HA_SURVIVES_NONE;
-    }
-    const struct ha_tolerance has = {.loss = headroom_of(&now->design)};
-    const enum ha_survives kept = ha_tolerance_to_keep(&today->wishes, has).loss;
-
-    if (headroom_of(&then->design) < kept) {
-        return kept;
-    }
-    return kept > HA_SURVIVES_NONE && count_warnings(&other->lint, no_room) >
-                                          count_warnings(&today->start->lint, no_room)
-               ? HA_SURVIVES_NODE
-               : HA_SURVIVES_NONE;
 }
 
 /* A hash of the numbers of pods, nodes and outside systems, and of the nodes' price,
@@ -260,30 +152,6 @@ static uint64_t topology_of(const struct ha_target *target, uint32_t n_pods)
         design->host.is_dedicated ? 0 : (uint32_t)fmin(target->cost.host, UINT32_MAX)};
 
     return ha_fingerprint_bytes(count, sizeof(count));
-}
-
-/* The syncer's freeze was measured only with a deployed etcd, and other stores may have
- * it too. So a requirement that it breaks is no reason to change the store. */
-static bool only_escapes_freeze(const struct ha_estimates *e,
-                                const struct ha_candidate *d)
-{
-    const struct ha_advice_row *now = &e->row[e->design[e->start_design].row];
-
-    return now->lacks_loss && now->finding.focus == HA_SERVICE_CONTROL_LOOP &&
-           now->finding.target->has_design &&
-           ha_syncer_freeze_s(&now->finding.target->design) > HA_STOP_S &&
-           ha_moves_store(e, d);
-}
-
-/* A cloud's load balancer is never given up for an address that cannot work. Nor do
- * running servers give up etcd for the SQLite of a single K3s server, because that
- * needs a new cluster. */
-static bool cannot_move(const struct ha_design *now, const struct ha_design *next)
-{
-    return (ha_vip_spans_aws(next) && now->vcluster.balancer_usd_month > 0) ||
-           (now->host.is_dedicated && !ha_host_lacks_size(now) &&
-            now->vcluster.store == &ha_stores[HA_STORE_ETCD_EMBEDDED] &&
-            next->vcluster.store == &ha_stores[HA_STORE_SQLITE]);
 }
 
 /* An estimate that cannot be trusted counts with the upper end of its interval. A model
@@ -309,27 +177,13 @@ static struct ha_contender offer_of(const struct ha_estimates *e,
         .tolerance = 2 * (int)ha_waypoint_survives(e->all, row->waypoint) +
                      ha_waypoint_survives_drain(e->all, row->waypoint),
         .n_members = ha_quorum_size(design),
-        .adds_site = ha_adds_site(&today->start->variant.target->design, design),
         .outcomes = ha_waypoint_outcomes(row->waypoint, row->finding.focus),
         .n_warnings = own_warnings(e, lint, NULL),
         .is_licensed = row->licensed != NULL,
-        .is_barred = row->is_too_dear || row->is_unasked || only_escapes_freeze(e, d),
-        .is_only_spot = row->is_only_spot,
         .is_unreliable = row->is_unreliable,
-        .rests_on_guess = is_favoured || row->is_decided_by_guess,
-        .gives_up_failure = ha_path_given_up(today, row->waypoint) != NULL,
-        .lost_headroom = find_lost_headroom(today, d->root)};
+        .rests_on_guess = is_favoured || row->is_decided_by_guess};
 
-    offer.is_unsound = count_warnings(lint, &ha_lint_rules[HA_LINT_spot_members]) > 0 ||
-                       (offer.n_members == 0 &&
-                        count_warnings(lint, &ha_lint_rules[HA_LINT_even_members]) > 0);
-    /* A single point of failure is a step back if today's fixed design has none. */
-    offer.gives_up_failure |=
-        offer.tolerance == 0 && !e->wishes.path.has_survive &&
-        today->start == e->path.start &&
-        ha_waypoint_survives(e->all, e->design[e->start_design].best) >
-            HA_SURVIVES_NONE;
-    offer.is_barred |= cannot_move(&today->start->variant.target->design, design);
+    ha_find_objections(e, today, d, offer.has);
     if (!d->downtime_s.is_known) {
         offer.downtime_s = s->mttff_s.is_known ? 1 / s->mttff_s.value : HUGE_VAL;
     }
@@ -340,7 +194,7 @@ static struct ha_contender offer_of(const struct ha_estimates *e,
          i++) {
         offer.n_pods += design->workload[i]->replicas;
     }
-    offer.price = price_of(e, row, offer.n_pods);
+    offer.price = e->has_prices ? row->usd_month : offer.n_pods;
     offer.topology = topology_of(row->finding.target, offer.n_pods);
     return offer;
 }
@@ -453,7 +307,8 @@ static const char *find_tied(const struct ha_estimates *e, struct ha_contest *c,
                                      -more_usd < HA_TIED_PRICE_FRAC * offer[i].price));
 
         if (!offer[i].is_out && !loses_tie && e->design[i].migration == NULL &&
-            offer[i].n_members == offer[chosen].n_members && !offer[i].adds_site &&
+            offer[i].n_members == offer[chosen].n_members &&
+            !offer[i].has[HA_FURTHER_SITE] &&
             !has_worse_setting(&offer[i], &offer[chosen]) &&
             fabs(more_usd) >= HA_LEAST_USD &&
             lead_s > HA_SMALL_FRAC * offer[cheap].downtime_s &&
@@ -483,7 +338,7 @@ static void note_ties(const struct ha_estimates *e, const struct ha_contest *c,
         }
         if (o->is_outdone ||
             (o->is_warned && (o->topology == won->topology ||
-                              (o->is_unsound && o->price < won->price)))) {
+                              (o->has[HA_UNSOUND_QUORUM] && o->price < won->price)))) {
             second = second == choice->design || *i == c->present ? *i : second;
             if (o->price < won->price - HA_LEAST_USD) {
                 choice->reason = HA_ADVICE_OUTDOES;
@@ -515,12 +370,13 @@ static void note_frail(const struct ha_estimates *e, const struct ha_contest *c,
     for (const uint32_t *i = c->order; i < c->order + e->n_designs; i++) {
         const struct ha_contender *o = &c->offer[*i];
         const struct ha_advice_row *row = &e->row[e->design[*i].row];
-        const bool has_lost = (o->is_passed_over && o->gives_up_failure) ||
-                              o->is_outdone || o->is_warned || o->is_barred ||
+        const bool has_lost = (o->is_passed_over && o->has[HA_GIVES_UP_FAILURE]) ||
+                              o->is_outdone || o->is_warned || ha_is_barred(o) ||
                               (row->lacks_loss && !e->row[e->start].lacks_loss);
 
-        if (has_lost && !row->is_added && o->price < won->price - HA_LEAST_USD &&
-            o->tolerance < won->tolerance && o->tolerance > most) {
+        if (has_lost && !row->is_added && !o->has[HA_UNSURE_SAVING] &&
+            o->price < won->price - HA_LEAST_USD && o->tolerance < won->tolerance &&
+            o->tolerance > most) {
             most = o->tolerance;
             choice->frail = row->title;
             choice->frail_failure =
@@ -576,9 +432,9 @@ struct ha_choice ha_choose(const struct ha_estimates *e)
     note_ties(e, &c, &choice);
     note_frail(e, &c, &choice);
     for (const struct ha_contender *o = offer; o < offer + n; o++) {
-        if (o->is_passed_over && !o->gives_up_failure) {
+        if (o->is_passed_over && !o->has[HA_GIVES_UP_FAILURE]) {
             choice.cramped = e->row[e->design[o - offer].row].title;
-            choice.lost_headroom = o->lost_headroom;
+            choice.lost_headroom = ha_lost_headroom(&today, e->design[o - offer].root);
         }
         choice.warned |= (uint64_t)has_worse_setting(o, won) << (o - offer);
     }
@@ -595,6 +451,7 @@ struct ha_choice ha_choose(const struct ha_estimates *e)
             choice.reason = HA_ADVICE_IN_PLACE;
         }
     }
-    choice.sensitivity = ha_find_sensitivity(e, &c, winner.design);
+    choice.estimates = e;
+    choice.contest = memcpy(sim_arena_alloc(e->arena, sizeof(c)), &c, sizeof(c));
     return choice;
 }

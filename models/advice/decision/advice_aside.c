@@ -4,7 +4,8 @@
  *
  * - the warnings of lint that the recommended design has, and the rejected one lacks;
  * - how much of its downtime any design could avoid;
- * - the design that is known to meet the SLO, if the recommended one only may.
+ * - the design that is known to meet the SLO, if the recommended one only may;
+ * - the design that would meet the SLO with a further site.
  */
 #include "models/advice/decision/decision_internal.h"
 #include "models/advice/words/decision_words.h"
@@ -67,6 +68,27 @@ static const struct ha_advice_row *find_sure(const struct ha_decision *d)
     return sure;
 }
 
+/* Returns the cheapest row with this verdict among those that need an unpriced site. */
+static const struct ha_advice_row *find_with_site(const struct ha_decision *d,
+                                                  enum ha_verdict verdict)
+{
+    const struct ha_target *chosen = d->row[d->chosen].finding.target;
+    const struct ha_advice_row *best = NULL;
+
+    for (uint32_t i = 0; i < d->n_designs; i++) {
+        const struct ha_advice_row *row = &d->row[d->design[i].row];
+
+        if (row->verdict != verdict || row->lacks_loss || row->is_replaced) {
+            continue;
+        }
+        if (ha_adds_unpriced_site(chosen, row->finding.target) &&
+            (best == NULL || row->usd_month < best->usd_month)) {
+            best = row;
+        }
+    }
+    return best;
+}
+
 /* A fix that cannot run is no fix. Nor are longer timers that do not make up for a slow
  * disk. An even number of members is a mistake even if a further one saves little. */
 static bool lacks_fix(const struct ha_step *step)
@@ -112,6 +134,12 @@ void ha_find_aside(struct ha_decision *d)
     find_avoidable(d);
     if (d->slo.is_asked && d->row[d->chosen].verdict == HA_SLO_OPEN) {
         d->aside.sure = find_sure(d);
+    }
+    if (d->slo.is_asked && d->row[d->chosen].verdict != HA_SLO_MET) {
+        d->aside.with_site = find_with_site(d, HA_SLO_MET);
+    }
+    if (d->aside.with_site == NULL && d->row[d->chosen].verdict == HA_SLO_MISSED) {
+        d->aside.with_site = find_with_site(d, HA_SLO_OPEN);
     }
     if (d->choice.saving < d->n_designs) {
         d->aside.saving = &d->row[d->design[d->choice.saving].row];

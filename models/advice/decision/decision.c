@@ -206,8 +206,21 @@ int ha_decide(struct ha_decision *d, const struct ha_estimates *e,
 
     *d = begin(e, choice);
     d->row = memcpy(row, e->row, e->n * sizeof(*row));
+    if (e->wishes.only_chooses) {
+        d->shown = row;
+        return 0;
+    }
     for (uint32_t i = 0; i < d->n; i++) {
         row[i].is_aside = !is_listed(d, i);
+    }
+    /* The JSON lists the first value as it is written, unless the current design stands
+     * before it. */
+    if (row[d->start].is_appended && row->is_aside) {
+        row->is_aside = false;
+        row->is_unasked = true;
+    }
+    if (has_failures(d)) {
+        ha_judge_failures(d, row);
     }
     drill_steps(d);
     compare_rows(d, row);

@@ -29,6 +29,10 @@ int ha_find_gap(struct ha_decision *d, struct sim_err *err);
  * why the design goes down. */
 const struct ha_weakness *ha_find_weakness(const struct ha_decision *d);
 
+/* Fills `verdict_on` in each row that the table lists. Call it before the drills of the
+ * rows, which read what it has found on partly full nodes. */
+void ha_judge_failures(const struct ha_decision *d, struct ha_advice_row *rows);
+
 /* Calls ha_drill_row for each row that the table lists. */
 void ha_drill_rows(const struct ha_decision *d, struct ha_advice_row *shown);
 

@@ -159,6 +159,62 @@ static uint32_t in_order(const struct ha_decision *d, uint32_t i)
     return i <= last ? (d->start + i) % (last + 1) : i;
 }
 
+struct ha_tolerance ha_tolerance_of_failure(enum ha_table_failure failure)
+{
+    static const struct ha_tolerance of[HA_N_TABLE_FAILURES] = {
+        [HA_NODE_FAILS] = {HA_SURVIVES_NODE, false},
+        [HA_ZONE_FAILS] = {HA_SURVIVES_ZONE, false},
+        [HA_REGION_FAILS] = {HA_SURVIVES_REGION, false},
+        [HA_NODE_FAILS_IN_DRAIN] = {HA_SURVIVES_NODE, true}};
+
+    return of[failure];
+}
+
+bool ha_has_doubted_cell(const struct ha_advice_row *row)
+{
+    for (int k = 0; k < HA_N_TABLE_FAILURES; k++) {
+        if (row->verdict_on[k].is_doubted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The check of a change compares the drills of two revisions, so it gets no further
+ * ones unless a requirement asks for them. */
+static bool is_judged(const struct ha_decision *d, struct ha_tolerance failure)
+{
+    if (!d->wishes.judges_change) {
+        return true;
+    }
+    return failure.has_drain ? d->demand.survive.has_drain
+                             : failure.loss <= d->demand.survive.loss;
+}
+
+/* The function that gives the exit code also judges each cell. So a cell means the same
+ * whether or not the user requires its failure. */
+void ha_judge_failures(const struct ha_decision *d, struct ha_advice_row *rows)
+{
+    for (struct ha_advice_row *row = rows; row < rows + d->n; row++) {
+        for (enum ha_table_failure k = 0; k < HA_N_TABLE_FAILURES; k++) {
+            const struct ha_requirements demand = {.survive =
+                                                       ha_tolerance_of_failure(k)};
+
+            if (row->is_aside || !is_judged(d, demand.survive)) {
+                continue;
+            }
+            const struct ha_case c = ha_waypoint_case(row->waypoint);
+            const struct ha_judgement j = ha_judge_design(d->arena, &demand, &c);
+
+            row->verdict_on[k] = (struct ha_failure_verdict){
+                .is_known = true,
+                .verdict = j.loss,
+                .is_doubted = j.loss_reason == HA_REASON_DOUBT ||
+                              j.loss_reason == HA_REASON_UNREAD};
+        }
+    }
+}
+
 void ha_drill_row(const struct ha_decision *d, struct ha_advice_row *row)
 {
     row->is_lucky = false;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Which steps are worth a place in the headline. */
+#include <string.h>
 
 #include "models/advice/decision/decision_internal.h"
 #include "models/advice/estimates/estimates_internal.h"
@@ -63,6 +64,9 @@ static struct ha_steps_list list_named(const struct ha_decision *d)
             (s == first || s->is_key || s->is_needed || s->key_fixes.n > 0)) {
             ha_steps_add(&named, d->arena, s);
         }
+        if (s->sizing != NULL) {
+            ha_steps_add(&named, d->arena, s->sizing);
+        }
         for (uint32_t i = 0; i < s->key_fixes.n; i++) {
             ha_steps_add(&named, d->arena, s->key_fixes.step[i]);
         }
@@ -99,6 +103,7 @@ static const struct ha_advice_row *best_case(const struct ha_decision *d,
     row->survival = (struct ha_survival){.n_losses = 0};
     row->judgement = (struct ha_judgement){
         .slo = HA_SLO_OPEN, .loss = HA_SLO_OPEN, .all = HA_SLO_OPEN};
+    memset(row->verdict_on, 0, sizeof(row->verdict_on));
     ha_drill_row(d, row);
     return row;
 }

@@ -32,14 +32,14 @@ const struct ha_estimates *ha_walk(const struct ha_estimates *e, uint32_t winner
         ha_find_interim(after, d);
         ha_path_turn(path, d->name,
                      d->root->variant.refusal == NULL ? d->root : d->best,
-                     d->by_hand.n > 0);
+                     d->by_hand.n > 0, e->paid);
         path->first->rule = d->rule != NULL ? d->rule : path->first->rule;
     }
     ha_path_finish(path);
     ha_estimates_end_path(after, winner);
 
-    if (d->action != NULL &&
-        ha_adds_unpriced_site(&e->row[e->start], &e->row[d->row])) {
+    if (d->action != NULL && ha_adds_unpriced_site(e->row[e->start].finding.target,
+                                                   e->row[d->row].finding.target)) {
         path->first->needs = "another site";
     }
     return after;

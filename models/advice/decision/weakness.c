@@ -12,7 +12,6 @@
 #include "models/design/reading_words.h"
 #include "models/drills/outside_losses.h"
 #include "models/lint/finding_words.h"
-#include "models/readers/control_plane_balancer.h"
 
 _Static_assert((int)HA_LOSS_OF_NODE == HA_SURVIVES_NODE &&
                    (int)HA_LOSS_OF_ZONE == HA_SURVIVES_ZONE,
@@ -137,7 +136,7 @@ static void find_cause(const struct ha_decision *d, struct ha_weakness *w)
     const struct ha_lint *lint = &d->row[w->row].waypoint->lint;
     uint32_t n_causes = 0;
 
-    *q = (struct inquiry){d, d->row[w->row].waypoint, w->survives[w->row] + 1, .n = 0};
+    *q = (struct inquiry){d, d->row[w->row].waypoint, w->survives + 1, .n = 0};
     for (uint32_t i = 0; i < lint->n; i++) {
         if (is_suspect(q, &lint->finding[i])) {
             add_suspect(q, &lint->finding[i]);
@@ -188,7 +187,7 @@ static void name_luck(const struct ha_decision *d, struct ha_weakness *w,
 static void name_outside(const struct ha_decision *d, struct ha_weakness *w)
 {
     const struct ha_finding *f = &d->row[w->row].finding;
-    const enum ha_survives survives = w->survives[w->row];
+    const enum ha_survives survives = w->survives;
 
     w->drain_why =
         ha_outside_fault_words(d->arena, f->target, f->focus, HA_LOSE_NODE_IN_DRAIN);
@@ -200,44 +199,33 @@ static void name_outside(const struct ha_decision *d, struct ha_weakness *w)
 }
 
 /* Today's pods may stand worse than the rules place them. Returns how, or NULL. */
-static const char *play(const struct ha_decision *d, struct ha_weakness *w, uint32_t i)
+static const char *play(const struct ha_decision *d, struct ha_weakness *w)
 {
-    const struct ha_advice_row *row = &d->row[i];
-    const struct ha_objection today = ha_waypoint_evidence(row->waypoint).today;
+    struct ha_waypoint *design = d->row[w->row].waypoint;
+    const struct ha_objection today = ha_waypoint_evidence(design).today;
 
-    w->surely_survives[i] = ha_waypoint_survives(d->path.all, row->waypoint);
-    if (ha_balancer_is_doubted(&row->finding.target->design)) {
-        w->surely_survives[i] = HA_SURVIVES_NONE;
-    }
-    w->survives[i] = ha_assured(row->waypoint->twin->drilled.survives, today);
-    return w->survives[i] < row->waypoint->twin->drilled.survives ? today.why : NULL;
+    (void)ha_waypoint_survives(d->path.all, design);
+    w->survives = ha_assured(design->twin->drilled.survives, today);
+    return w->survives < design->twin->drilled.survives ? today.why : NULL;
 }
 
 const struct ha_weakness *ha_find_weakness(const struct ha_decision *d)
 {
     struct ha_weakness *w = sim_arena_alloc(d->arena, sizeof(*w));
-    const char *today = NULL;
 
     w->row = d->asked;
 
     const struct ha_design *design = &d->row[w->row].finding.target->design;
     const struct ha_objection luck = ha_waypoint_evidence(d->row[w->row].waypoint).luck;
+    const char *today = play(d, w);
 
-    w->survives = sim_arena_calloc(d->arena, d->n, sizeof(*w->survives));
-    w->surely_survives = sim_arena_calloc(d->arena, d->n, sizeof(*w->survives));
-    for (uint32_t i = 0; i < d->n; i++) {
-        const char *why =
-            d->row[i].written == i && !d->row[i].is_aside ? play(d, w, i) : NULL;
-
-        today = i == w->row ? why : today;
-    }
-    if (ha_assured(w->survives[w->row], luck) < w->survives[w->row]) {
+    if (ha_assured(w->survives, luck) < w->survives) {
         name_luck(d, w, luck);
     } else if (today != NULL) {
         w->why = today;
-    } else if (w->survives[w->row] == HA_SURVIVES_NODE && design->host.n_zones == 1) {
+    } else if (w->survives == HA_SURVIVES_NODE && design->host.n_zones == 1) {
         w->why = "the design has only one zone";
-    } else if (w->survives[w->row] < HA_SURVIVES_ZONE) {
+    } else if (w->survives < HA_SURVIVES_ZONE) {
         find_cause(d, w);
     }
     name_outside(d, w);

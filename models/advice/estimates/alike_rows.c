@@ -18,6 +18,8 @@
 
 /* A difference with a wider margin, as a share of the downtime, may well be real. */
 #define VAGUE_FRAC 0.1
+/* A share of good periods with a wider margin is vague. */
+#define VAGUE_SHARE 0.02
 
 /* This one rule serves the downtimes, the drills and the losses of the quorum. A
  * statistically significant difference is hidden only below `shown_frac`, and any other
@@ -36,6 +38,11 @@ bool ha_reads_alike(enum ha_printed kind, struct sim_estimate more)
     return more.is_known && fabs(more.value) < most_frac;
 }
 
+bool ha_gives_exit_code(const struct ha_advice_row *row)
+{
+    return !row->is_fixed && !row->is_proposed;
+}
+
 /* The exit code rests on the designs as they are written, so those keep the verdict of
  * their own study. */
 static bool may_share_verdict(const struct ha_advice_row *row,
@@ -45,7 +52,7 @@ static bool may_share_verdict(const struct ha_advice_row *row,
 
     return ha_verdict_of(more) == SIM_VERDICT_NONE_SHOWN &&
            (row->studied_verdict == other->studied_verdict ||
-            ((row->is_fixed || row->is_proposed) && margin_frac < VAGUE_FRAC &&
+            (!ha_gives_exit_code(row) && margin_frac < VAGUE_FRAC &&
              (row->studied_verdict == HA_SLO_OPEN ||
               other->studied_verdict == HA_SLO_OPEN)));
 }
@@ -72,6 +79,45 @@ static bool has_figure(const struct ha_advice_row *row, uint32_t n, uint32_t i,
            row[i].downtime_s.low > 0 && row[i].downtime_s.low < row[i].downtime_s.high;
 }
 
+/* Does the table print the own figure of row i? */
+static bool leads(const struct ha_advice_row *row, uint32_t n, uint32_t i,
+                  uint32_t start)
+{
+    return has_figure(row, n, i, start) && row[i].like == NULL;
+}
+
+/* Near the SLO, the widths of the intervals decide which rows get a verdict. A row
+ * could then pass beside an undecided one with better figures. So both are undecided. A
+ * verdict that gives the exit code must stay, and is extended to a row that deserves it
+ * more. */
+void ha_share_verdict(struct ha_advice_row *decided, struct ha_advice_row *open)
+{
+    if (decided->studied_verdict == HA_SLO_OPEN ||
+        open->studied_verdict != HA_SLO_OPEN) {
+        return;
+    }
+    const bool is_met = decided->studied_verdict == HA_SLO_MET;
+    const struct ha_advice_row *higher = is_met ? decided : open;
+    const struct ha_advice_row *lower = is_met ? open : decided;
+    const struct sim_estimate lead =
+        ha_estimate_less(higher->met_share, lower->met_share);
+
+    /* The figures justify the two verdicts. */
+    if (lead.low > 0 ||
+        higher->downtime_s.value < (1 - HA_WORTH_FRAC) * lower->downtime_s.value) {
+        return;
+    }
+    /* A vague row says nothing about a sharp one. */
+    if (ha_half_width(open->met_share) > VAGUE_SHARE) {
+        return;
+    }
+    if (!ha_gives_exit_code(decided)) {
+        decided->studied_verdict = HA_SLO_OPEN;
+    } else if (!ha_gives_exit_code(open) && lead.value <= 0) {
+        open->studied_verdict = decided->studied_verdict;
+    }
+}
+
 void ha_find_alike(struct ha_advice_row *row, uint32_t n, uint32_t start,
                    uint32_t chosen, bool has_slo)
 {
@@ -89,9 +135,16 @@ void ha_find_alike(struct ha_advice_row *row, uint32_t n, uint32_t start,
     for (const size_t *i = order; i < order + n; i++) {
         for (const size_t *k = order; k < i && row[*i].like == NULL; k++) {
             if (has_figure(row, n, (uint32_t)*i, start) &&
-                has_figure(row, n, (uint32_t)*k, start) && row[*k].like == NULL &&
+                leads(row, n, (uint32_t)*k, start) &&
                 is_like(&row[*i], &row[*k], has_slo)) {
                 row[*i].like = &row[*k];
+            }
+        }
+    }
+    for (uint32_t i = 0; has_slo && i < n; i++) {
+        for (uint32_t k = 0; k < n; k++) {
+            if (leads(row, n, i, start) && leads(row, n, k, start)) {
+                ha_share_verdict(&row[i], &row[k]);
             }
         }
     }

@@ -9,6 +9,8 @@
 #include "models/lint/misplaced_volumes.h"
 #include "models/readers/host_notes.h"
 
+#define TEXT(...) sim_arena_printf(e->arena, __VA_ARGS__)
+
 static bool reshapes_host(const struct ha_candidate *d)
 {
     const char *const *set;
@@ -29,7 +31,48 @@ struct ha_variant ha_variant_of_files(const struct ha_comparison *c)
     return files;
 }
 
-/* The compared replicas or nodes may all differ from the files. The path begins at what
+/* Names the design of the files by its own values, as its rivals are named. */
+static void name_files(struct ha_estimates *e, const struct ha_comparison *c,
+                       struct ha_candidate *d)
+{
+    const struct ha_target *target = d->written.target;
+    const uint32_t n = ha_design_varied(&target->design)->replicas;
+
+    if (c->target[0].request.replicas > 0) {
+        d->name =
+            TEXT("%s (your files)", ha_replicas_name(e->arena, &target->design, n));
+        d->title = ha_replicas_title(e->arena, &target->design, n);
+        if (c->present_title != NULL) {
+            d->title = TEXT("%s, %s", d->title, c->present_title);
+        }
+        return;
+    }
+    d->title = c->present_title;
+    if (d->title == NULL) {
+        const bool varies_regions = c->target[0].regions != NULL;
+
+        d->title =
+            varies_regions && target->regions == NULL ? "one region" : target->name;
+    }
+    d->name =
+        reshapes_host(e->design) ? "today's nodes" : TEXT("%s (your files)", d->title);
+}
+
+/* Does the JSON list the design of the files before the compared values? It does if
+ * those are replicas or nodes of one design, at the usual effort. */
+static bool lists_files_first(const struct ha_estimates *e,
+                              const struct ha_comparison *c)
+{
+    const struct ha_design_request *first = &c->target[0].request;
+
+    if (e->all->is_direct ||
+        !ha_has_same_files(first, &c->target[c->n_targets - 1].request)) {
+        return false;
+    }
+    return first->replicas > 0 || (c->assumption == NULL && reshapes_host(e->design));
+}
+
+/* The compared values may all differ from the files. The path begins at what
  * the user has, so that design is added. It is simulated as `run` does it: importance
  * sampling that is tuned for three replicas misses outages of a single one. */
 static void add_files(struct ha_estimates *e, const struct ha_comparison *c)
@@ -47,17 +90,12 @@ static void add_files(struct ha_estimates *e, const struct ha_comparison *c)
 
     e->all->runner = usual;
     if (answer != NULL && answer->target->has_design) {
-        const struct ha_design *design = &answer->target->design;
-        const uint32_t n = ha_design_varied(design)->replicas;
         struct ha_candidate *d = &e->design[e->n_designs++];
 
-        *d = (struct ha_candidate){
-            .name = "today's nodes", .written = *answer, .is_added = true};
-        if (c->target[0].request.replicas > 0) {
-            d->name = sim_arena_printf(e->arena, "%s (your files)",
-                                       ha_replicas_name(e->arena, design, n));
-            d->title = ha_replicas_title(e->arena, design, n);
-        }
+        *d = (struct ha_candidate){.written = *answer,
+                                   .is_added = true,
+                                   .is_appended = !lists_files_first(e, c)};
+        name_files(e, c, d);
     }
 }
 
@@ -82,11 +120,11 @@ static uint32_t find_start(struct ha_estimates *e, const struct ha_comparison *c
     if (current < c->n_targets) {
         return current < e->n_designs ? current : 0;
     }
-    if (!e->all->is_direct &&
-        (c->target[0].request.replicas > 0 ||
-         (c->assumption == NULL && reshapes_host(e->design))) &&
-        ha_has_same_files(&c->target[0].request,
-                          &c->target[c->n_targets - 1].request)) {
+    /* Revisions and assumptions are only set against each other. */
+    const bool is_choice = c->n_targets + c->n_misfits > 1 && c->assumption == NULL &&
+                           !e->wishes.judges_change;
+
+    if (is_choice || lists_files_first(e, c)) {
         add_files(e, c);
     }
     return e->n_designs > c->n ? c->n : 0;
@@ -103,6 +141,11 @@ static void add_seeds(struct ha_estimates *e, const struct ha_comparison *c)
             title = c->bare_title[d - e->design];
         }
         ha_estimates_add_seed(e, d->written, c->n + c->n_misfits > 1 ? title : NULL);
+    }
+    if (e->design[e->start_design].is_added) {
+        const struct ha_candidate *d = &e->design[e->start_design];
+
+        ha_estimates_add_seed(e, d->written, c->n + c->n_misfits > 1 ? d->title : NULL);
     }
     for (uint32_t i = 0; i < c->n_misfits; i++) {
         struct ha_variant seed = ha_variant_of(&c->misfit[i].request);

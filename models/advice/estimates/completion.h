@@ -29,6 +29,12 @@ struct ha_completion {
     struct ha_words varied;
     struct ha_words paid; /* The ids of the paid steps that every design gets. */
     bool keeps_size;      /* If true, no workload may get more replicas. */
+    /* If true, the design gets exactly `least_zones` zones, although the user varies
+     * their number. */
+    bool spreads;
+    /* If true, the design gets enough on-demand nodes for the members of its
+     * quorums. */
+    bool avoids_spot;
 
     /* ---- the results, which ha_complete fills ---- */
     /* The seed's design, loaded with plenty of nodes so that it fits. */
@@ -59,6 +65,10 @@ bool ha_complete(struct ha_completion *c);
 /* Returns true if a quorum of the design has more members than there are nodes for
  * them. */
 bool ha_is_crowded(const struct ha_waypoint *w);
+
+/* Returns true if the members of a quorum may run on spot nodes, and the other nodes
+ * are too few for them. */
+bool ha_lacks_on_demand(const struct ha_waypoint *w);
 
 /* Returns a copy of a variant without some of its own settings. A setting is dropped if
  * the same key is also set in `left`, or by a later setting of the variant. */

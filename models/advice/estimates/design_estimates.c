@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "models/advice/estimates/completion.h"
 #include "models/advice/estimates/estimates_internal.h"
 #include "models/advice/estimates/proposals.h"
 
@@ -13,7 +14,7 @@ void ha_estimates_add_seed(struct ha_estimates *e, struct ha_variant seed,
                            const char *title)
 {
     seed.title = title;
-    if (e->n_seeds < HA_MOST_DESIGNS) {
+    if (e->n_seeds < HA_MOST_SEEDS) {
         e->seed[e->n_seeds++] = seed;
     }
 }
@@ -110,4 +111,22 @@ bool ha_estimates_share(struct ha_estimates *asked, const struct ha_path *path)
         }
     }
     return asked->paid.n > n_before;
+}
+
+bool ha_estimates_share_nodes(struct ha_estimates *asked,
+                              const struct ha_estimates *walked, uint32_t winner)
+{
+    const struct ha_words fixes = walked->row[walked->design[winner].row].fixes;
+
+    if (asked->avoids_spot ||
+        !ha_words_have(fixes, ha_lint_rules[HA_LINT_spot_members].id)) {
+        return false;
+    }
+    if (ha_words_set(walked->varied, "host.whatIf.spot=")) {
+        return false; /* The share of spot nodes is what the rows are to differ in. */
+    }
+    for (uint32_t i = 0; i < walked->n_designs; i++) {
+        asked->avoids_spot |= ha_lacks_on_demand(walked->design[i].best);
+    }
+    return asked->avoids_spot;
 }

@@ -82,6 +82,7 @@ static struct ha_advice_row *add(struct ha_estimates *e, const struct ha_candida
         .licensed =
             store != NULL && ha_store_needs_license(store) ? store->title : NULL,
         .is_added = d->is_added,
+        .is_appended = d->is_appended,
         .is_proposed = d->action != NULL,
         .is_sole = e->n_compared == 1 && d->action == NULL && !e->is_search &&
                    d->written.request.replicas == 0,
@@ -115,7 +116,7 @@ static void judge(struct ha_estimates *e, const struct ha_candidate *d,
     const struct ha_advice_row *printed = ha_printed_row(row);
     struct ha_case c = ha_waypoint_case(row->waypoint);
 
-    c.own.slo = printed->studied_verdict;
+    c.own.slo = (ha_gives_exit_code(row) ? row : printed)->studied_verdict;
     c.cautious.slo = ha_cautious_verdict(e, row->waypoint, d->policy);
 
     const struct ha_judgement j = ha_judge_design(e->arena, &e->demand, &c);
@@ -124,7 +125,8 @@ static void judge(struct ha_estimates *e, const struct ha_candidate *d,
     row->verdict = e->slo.is_asked ? j.slo : HA_SLO_OPEN;
     row->lacks_loss = !j.suffices;
     row->is_decided_by_guess = j.slo == HA_SLO_OPEN && j.slo_reason != HA_REASON_NOISE;
-    row->is_borderline = ha_slo_is_borderline(&e->slo, ha_focus(&printed->finding)) &&
+    row->is_borderline = c.own.slo == HA_SLO_OPEN &&
+                         ha_slo_is_borderline(&e->slo, ha_focus(&printed->finding)) &&
                          !row->is_unreachable && !row->is_decided_by_guess;
 }
 
@@ -224,14 +226,10 @@ bool ha_adds_site(const struct ha_design *from, const struct ha_design *to)
            !ha_host_provider(to)->has_cloud_controller;
 }
 
-bool ha_adds_unpriced_site(const struct ha_advice_row *from,
-                           const struct ha_advice_row *to)
+bool ha_adds_unpriced_site(const struct ha_target *from, const struct ha_target *to)
 {
-    const struct ha_target *before = from->finding.target;
-    const struct ha_target *after = to->finding.target;
-
-    return ha_adds_site(&before->design, &after->design) &&
-           after->cost.sites <= before->cost.sites;
+    return ha_adds_site(&from->design, &to->design) &&
+           to->cost.sites <= from->cost.sites;
 }
 
 static int64_t cpu_of(const struct ha_host *host)

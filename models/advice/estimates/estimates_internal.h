@@ -47,6 +47,14 @@ void ha_row_read_study(struct ha_advice_row *row, struct ha_waypoint *w,
 void ha_find_alike(struct ha_advice_row *row, uint32_t n, uint32_t start,
                    uint32_t chosen, bool has_slo);
 
+/* Returns true for a design as the user has written it, whose verdict on the SLO must
+ * not depend on the other rows. */
+bool ha_gives_exit_code(const struct ha_advice_row *row);
+
+/* Gives two rows the same `studied_verdict` if only the first is decided, and their
+ * figures do not justify that. */
+void ha_share_verdict(struct ha_advice_row *decided, struct ha_advice_row *open);
+
 /* ---- row_fit.c ---- */
 
 /* Fits the downtimes and causes of these rows to the pairs between them. */

@@ -8,6 +8,10 @@
  * gets them in any case. A proposal is then simulated, priced and judged like the
  * user's designs, and the same rule chooses.
  *
+ * Proposals also keep a comparison fair where a typed value would change a second
+ * thing. Another store gets today's number of members, and further zones share today's
+ * nodes.
+ *
  * An application has too many workloads for that, and the path finds its replicas step
  * by step. It gets a proposal only for what steps cannot do: zones, outside systems,
  * and members together with their nodes, or more than two members at once.
@@ -20,6 +24,7 @@
 #include "models/drills/outside_losses.h"
 #include "models/lint/migration.h"
 #include "models/design/host.h"
+#include "sim/check.h"
 
 #define MOST_NAMED 2 /* workloads that grow */
 
@@ -149,6 +154,24 @@ static bool is_what_if(const struct ha_estimates *e)
     return is;
 }
 
+/* Has equalize_members given this seed more members than its compared design has? */
+static bool has_more_members(const struct ha_estimates *e, uint32_t seed)
+{
+    return !e->is_search && seed < e->n_compared &&
+           e->seed[seed].request.n_sets > e->design[seed].written.request.n_sets;
+}
+
+/* The JSON lists the proposals that only make the rows comparable after the others. */
+static bool is_appended(const struct ha_estimates *e, const struct ha_completion *c,
+                        uint32_t seed)
+{
+    if (c->spreads || (seed == e->start_design && e->design[seed].is_added)) {
+        return true;
+    }
+    return c->needed.loss == HA_SURVIVES_NONE && seed < e->n_compared &&
+           !ha_is_crowded(e->design[seed].root);
+}
+
 /* Returns false if the seed cannot be completed. Only a plan weighs migrations, and of
  * a proposal only that to another store. */
 static bool propose(struct ha_estimates *e, struct ha_completion c, uint32_t seed)
@@ -160,6 +183,7 @@ static bool propose(struct ha_estimates *e, struct ha_completion c, uint32_t see
     c.path = &e->path;
     c.seed = e->seed[seed];
     c.varied = e->varied;
+    c.avoids_spot = e->avoids_spot;
     c.paid = e->paid;
     if (e->n_designs == e->n_compared + HA_MOST_PROPOSALS || !ha_complete(&c)) {
         return false;
@@ -173,7 +197,8 @@ static bool propose(struct ha_estimates *e, struct ha_completion c, uint32_t see
         .root = c.root,
         .by_hand = c.by_hand,
         .rule = c.rule,
-        .is_unasked = c.changes_zones && is_what_if(e),
+        .is_unasked = c.changes_zones && !c.spreads && is_what_if(e),
+        .is_appended = is_appended(e, &c, seed),
         .fixed = ha_waypoint_study(
             e->all, ha_path_with_paid(&e->path, c.root, e->paid).to, HA_STAKE_ROW)};
     if (d->fixed != NULL) {
@@ -308,20 +333,93 @@ static void propose_unasked(struct ha_estimates *e)
     }
 }
 
-/* Gives each compared size that lacks nodes enough of them, unless a proposal has done
- * that already. A plan has its own search for nodes. */
+/* Another store would have its default size, which is one member for a deployed etcd.
+ * Its seed gets today's members instead, or one for each API server if today's store
+ * has none. */
+static void equalize_members(struct ha_estimates *e)
+{
+    const struct ha_target *start = e->path.start->variant.target;
+
+    if (e->is_search || !start->design.has_control_plane) {
+        return;
+    }
+    uint32_t wanted = ha_etcd_members(&start->design);
+
+    if (wanted == 0) {
+        wanted = start->design.vcluster.cp->replicas;
+    }
+    for (uint32_t i = 0; i < e->n_compared; i++) {
+        struct ha_variant *seed = &e->seed[i];
+        const struct ha_design *design = e->design[i].root->lint.design;
+        const uint32_t n = ha_etcd_members(design);
+
+        if (n == 0 || n >= wanted || !ha_moves_store(e, &e->design[i]) ||
+            !ha_has_same_files(&seed->request, &start->request)) {
+            continue;
+        }
+        const char *key = design->vcluster.store->is_in_replica
+                              ? design->vcluster.cp->keys.replicas
+                              : design->keys.members.path;
+        const char *setting = key != NULL ? TEXT("%s=%u", key, wanted) : NULL;
+
+        if (setting != NULL && seed->request.replicas == 0 &&
+            !ha_words_set(e->varied, setting)) {
+            ha_request_add(&seed->request, e->arena, setting);
+            seed->title = TEXT("%s (%u members)", seed->title, wanted);
+        }
+    }
+}
+
+/* Would a compared design meet its rivals with too few nodes or members? */
+static bool is_handicapped(const struct ha_estimates *e, uint32_t i)
+{
+    const struct ha_waypoint *root = e->design[i].root;
+
+    return ha_is_crowded(root) || has_more_members(e, i) ||
+           (e->avoids_spot && ha_lacks_on_demand(root));
+}
+
+/* Gives each compared design that lacks nodes or members enough of them, unless a
+ * proposal has done that already. A plan has its own search for both. */
 static void add_nodes(struct ha_estimates *e)
 {
     for (uint32_t i = 0; i < e->n_seeds && !e->is_search; i++) {
-        const bool fits = i < e->comparison->n;
-        const bool is_crowded = fits && ha_is_crowded(e->design[i].root);
+        const bool fits = i < e->n_compared;
 
-        if ((!fits || is_crowded) && (e->completed >> i & 1) == 0) {
+        if (fits && !is_handicapped(e, i)) {
+            continue;
+        }
+        if ((e->completed >> i & 1) == 0) {
             (void)propose(e, (struct ha_completion){.needed.loss = HA_SURVIVES_NONE},
                           i);
         }
-        if (is_crowded) {
+        if (fits) {
             e->design[i].is_replaced = (e->completed >> i & 1) != 0;
+        }
+    }
+}
+
+/* A zone that --vary adds is a copy of the first one, so its row also buys nodes. This
+ * proposes today's nodes across as many zones, as `run` would. */
+static void spread_nodes(struct ha_estimates *e)
+{
+    const struct ha_host *today = &e->path.start->lint.design->host;
+    const uint32_t seed = e->n_seeds;
+
+    if (e->is_search || today->is_dedicated || e->n_compared == 1) {
+        return;
+    }
+    SIM_CHECK(seed < HA_MOST_SEEDS);
+    ha_estimates_add_seed(e, e->design[e->start_design].written, NULL);
+    for (uint32_t i = 0; i < e->n_compared; i++) {
+        const struct ha_host *host = &e->design[i].root->lint.design->host;
+        const struct ha_completion c = {
+            .needed = {HA_SURVIVES_ZONE, e->path.wishes.survive.has_drain},
+            .least_zones = host->n_zones,
+            .spreads = true};
+
+        if (host->n_zones > today->n_zones && host->zone[host->n_zones - 1].is_added) {
+            (void)propose(e, c, seed);
         }
     }
 }
@@ -365,6 +463,7 @@ void ha_propose(struct ha_estimates *e)
         !e->recommends || wishes->survive.loss == HA_SURVIVES_REGION) {
         return;
     }
+    equalize_members(e);
     if (wishes->survive.loss > HA_SURVIVES_NONE) {
         complete_each(e, wishes->survive, true);
     }
@@ -377,13 +476,7 @@ void ha_propose(struct ha_estimates *e)
          !(wishes->has_survive || wishes->is_one_block || e->slo.is_asked))) {
         propose_fewer(e);
     }
-    /* If no compared size is enough even now, today's size may be. */
-    if (wishes->survive.loss > HA_SURVIVES_NONE &&
-        e->design[e->start_design].is_added &&
-        (e->completed == 0 || !is_any_enough(e, wishes->survive))) {
-        ha_estimates_add_seed(e, e->design[e->start_design].written, NULL);
-        complete_each(e, wishes->survive, true);
-    }
+    spread_nodes(e);
 }
 
 /* ---- until then ---- */

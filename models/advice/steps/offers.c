@@ -230,6 +230,16 @@ bool ha_workload_votes(const struct ha_design *design, const struct ha_workload 
            (w == design->main && w->node != NULL && design->vcluster.store->is_beside);
 }
 
+uint32_t ha_etcd_members(const struct ha_design *design)
+{
+    const struct ha_vcluster *vc = &design->vcluster;
+
+    if (!design->has_control_plane || !vc->store->is_raft) {
+        return 0;
+    }
+    return (vc->store->is_in_replica ? vc->cp : vc->etcd)->replicas;
+}
+
 uint32_t ha_extra_members(const struct ha_design *design)
 {
     uint32_t n = 0;

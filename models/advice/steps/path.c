@@ -222,24 +222,6 @@ void ha_path_go_back(struct ha_path *p)
     p->shared_s = p->start_shared_s;
 }
 
-void ha_path_turn(struct ha_path *p, const char *name, struct ha_waypoint *design,
-                  bool is_whole)
-{
-    struct ha_step *step = sim_arena_alloc(&p->all->arena, sizeof(*step));
-    const char *title = TEXT("take %s", name);
-
-    ha_path_go_back(p);
-    *step = (struct ha_step){.id = "design",
-                             .rule = "design",
-                             .name = title,
-                             .workload = HA_NO_WORKLOAD,
-                             .is_whole = is_whole,
-                             .design = design};
-    ha_step_try(p, step, true);
-    p->open = NULL;
-    ha_path_take(p, step);
-}
-
 /* ---- the steps that are not taken ---- */
 
 static const char *why_too_small(struct ha_path *p, const struct ha_step *step)

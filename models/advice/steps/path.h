@@ -7,7 +7,7 @@
  *
  *     ha_path_begin(&path, &all, &simulated_variant, wishes);
  *     ha_path_take_free(&path);                      to choose among designs
- *     ha_path_turn(&path, "5 replicas", other, false);  if another design is chosen
+ *     ha_path_turn(&path, "5 replicas", other, ...); if another design is chosen
  *     ha_path_finish(&path);
  *
  * The struct ha_waypoints owns all memory of a path, and records the first error.
@@ -107,9 +107,11 @@ void ha_path_take_urgent(struct ha_path *path);
 
 /* Discards the steps taken so far, and takes a first step that switches to another
  * design. With `is_whole`, that step includes all the design's key fixes, because
- * without them further zones may even add downtime. */
+ * without them further zones may even add downtime. `paid` has the ids of the paid
+ * steps that every design gets. If the store changes, the switch includes the one that
+ * sizes it. */
 void ha_path_turn(struct ha_path *path, const char *name, struct ha_waypoint *design,
-                  bool is_whole);
+                  bool is_whole, struct ha_words paid);
 
 /* Takes all remaining steps that the rule recommends, and then the small free fixes as
  * good practice. It then sorts and numbers the steps. */

@@ -65,11 +65,6 @@ bool ha_step_is_locked(const struct ha_path *path, const struct ha_step *step);
 /* Sets the step's price to the monthly cost that step->to adds to `from`. */
 void ha_step_find_price(const struct ha_waypoint *from, struct ha_step *step);
 
-/* Returns true if the design `from` tolerates the failures that --survive names, and
- * `to` does not, or if they take `to` down clearly more often. */
-bool ha_path_gives_up_requirement(const struct ha_path *path, struct ha_waypoint *from,
-                                  struct ha_waypoint *to);
-
 /* Sets path->open to the steps of these kinds that path->here allows. A step that was
  * offered before keeps its state and its measurements. */
 void ha_path_list(struct ha_path *path, unsigned kinds);
@@ -94,14 +89,21 @@ void ha_step_add_ids(struct ha_path *path, struct ha_step *step,
  * applied. */
 bool ha_step_is_free(const struct ha_step *step);
 
+/* Takes a step by moving it from the open steps to the end of the path, and advances
+ * path->here to step->to. */
+void ha_path_take(struct ha_path *path, struct ha_step *step);
+
+/* ---- step_harm.c ---- */
+
+/* Returns true if the design `from` tolerates the failures that --survive names, and
+ * `to` does not, or if they take `to` down clearly more often. */
+bool ha_path_gives_up_requirement(const struct ha_path *path, struct ha_waypoint *from,
+                                  struct ha_waypoint *to);
+
 /* Checks whether a measured step adds downtime, or makes the design miss --rto or
  * --rpo. With `plays_losses`, it also checks whether a failure is no longer tolerated.
  * In each of these cases, it sets the state HA_STEP_HARMFUL and returns true. */
 bool ha_step_harms(struct ha_path *path, struct ha_step *step, bool plays_losses);
-
-/* Takes a step by moving it from the open steps to the end of the path, and advances
- * path->here to step->to. */
-void ha_path_take(struct ha_path *path, struct ha_step *step);
 
 /* ---- step_worth.c ---- */
 

@@ -89,6 +89,9 @@ struct ha_step {
     /* If the step switches to another design, this is that design, and the step's words
      * are applied to it. Otherwise it is NULL. */
     struct ha_waypoint *design;
+    /* The step that gives such a design's new store its final size, or NULL. The switch
+     * includes its words. */
+    struct ha_step *sizing;
 
     /* ---- set each time the step is tried ---- */
     /* The name, followed by the free fixes that come with the step. For example, more
@@ -181,6 +184,9 @@ bool ha_step_changes(const struct ha_step *step, struct ha_words settings);
 
 /* Returns true if each pod of the workload holds a member of a quorum. */
 bool ha_workload_votes(const struct ha_design *design, const struct ha_workload *w);
+
+/* Returns the members of a control plane's etcd, or 0 if none are simulated. */
+uint32_t ha_etcd_members(const struct ha_design *design);
 
 /* Counts the members beyond three in the quorums of a design. An even number counts as
  * the next odd one, because adding that last member only fixes a finding. */

@@ -138,6 +138,16 @@ static bool changes_more_than_downtime(struct ha_waypoint *from, struct ha_waypo
     return ha_outcomes_first_difference(&before, &after) != HA_N_OUTCOMES;
 }
 
+/* Without a probe, a rollout restarts the next member before the last one is back. That
+ * loses the quorum often, but so briefly that the downtime may not show it. */
+static bool protects_quorum(const struct ha_design *design,
+                            const struct ha_lint_finding *f)
+{
+    const struct ha_workload *w = design->workload[f->workload];
+
+    return f->rule == &ha_lint_rules[HA_LINT_no_probe] && ha_workload_votes(design, w);
+}
+
 /* The fix is measured together with the other free fixes, because two may gain only
  * together: a zone outage is tolerated only when the API and etcd are both spread. A
  * fix that it makes needless is left out on both sides, or each would seem to gain
@@ -149,6 +159,9 @@ bool ha_fix_is_minor(struct ha_path *path, struct ha_waypoint *at,
 
     /* An earlier step may have ended the risk, as volumes end that of a rollout. */
     if (!migrates && !(is_risky(path, path->start, fix) && is_risky(path, at, fix))) {
+        return false;
+    }
+    if (protects_quorum(at->lint.design, fix->finding)) {
         return false;
     }
     if (is_known_minor(path, at, fix)) {

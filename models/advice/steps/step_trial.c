@@ -5,7 +5,6 @@
 
 #include "models/analysis/cause_ranking.h"
 #include "models/analysis/fitted_totals.h"
-#include "models/design/guess_words.h"
 #include "models/infra/infra.h"
 #include "models/text/estimate_text.h"
 #include "models/advice/steps/path_internal.h"
@@ -189,6 +188,7 @@ void ha_path_list(struct ha_path *p, unsigned kinds)
 
 /* ---- applying ---- */
 
+/* The price of further nodes includes that of the pods which run on them. */
 void ha_step_find_price(const struct ha_waypoint *from, struct ha_step *step)
 {
     const struct ha_cost *before = &from->variant.target->cost;
@@ -197,6 +197,10 @@ void ha_step_find_price(const struct ha_waypoint *from, struct ha_step *step)
     step->has_price = before->is_known && after->is_known;
     step->usd_month =
         step->has_price ? ha_cost_among(after, before->host) - ha_cost_own(before) : 0;
+    if (step->has_price && !after->owns_host &&
+        after->host > before->host + HA_LEAST_USD) {
+        step->usd_month -= after->pods - before->pods;
+    }
 }
 
 bool ha_step_is_free(const struct ha_step *step)
@@ -365,119 +369,6 @@ bool ha_step_gains(const struct ha_step *step, double frac)
            step->saved_s.low > (is_noisy ? frac * step->level_s : 0) &&
            step->least_s >= frac * step->level_s &&
            (frac < HA_WORTH_FRAC || step->least_s >= LEAST_WORTH_S);
-}
-
-struct ha_tolerance ha_tolerance_to_keep(const struct ha_path_wishes *wishes,
-                                         struct ha_tolerance today)
-{
-    const struct ha_tolerance asked = wishes->survive;
-    const bool asks_only_drain = asked.has_drain && asked.loss == HA_SURVIVES_NODE;
-    const enum ha_survives most =
-        wishes->has_survive && !asks_only_drain ? asked.loss : HA_SURVIVES_ZONE;
-    const enum ha_survives loss = today.loss < most ? today.loss : most;
-
-    return (struct ha_tolerance){loss, loss > HA_SURVIVES_NONE && today.has_drain};
-}
-
-struct ha_tolerance ha_path_floor(const struct ha_path *p)
-{
-    if (p->wishes.ignores_losses) {
-        return (struct ha_tolerance){HA_SURVIVES_NONE, false};
-    }
-    return ha_tolerance_to_keep(
-        &p->wishes,
-        (struct ha_tolerance){ha_waypoint_survives(p->all, p->start),
-                              ha_waypoint_survives_drain(p->all, p->start)});
-}
-
-const char *ha_path_given_up(const struct ha_path *p, struct ha_waypoint *w)
-{
-    const struct ha_tolerance floor = ha_path_floor(p);
-
-    if (floor.loss > HA_SURVIVES_NONE && ha_waypoint_survives(p->all, w) < floor.loss) {
-        return ha_failure_words(floor.loss);
-    }
-    if (floor.has_drain && !ha_waypoint_survives_drain(p->all, w)) {
-        return HA_DRAIN_WORDS;
-    }
-    return NULL;
-}
-
-static struct sim_estimate risk_at(const struct ha_path *p, struct ha_waypoint *w,
-                                   enum ha_loss_kind kind)
-{
-    return ha_outage_risk(w->variant.target, p->all->runner.service,
-                          p->all->runner.study.stop, kind, &w->twin->drilled);
-}
-
-/* Does this loss take the service down more often, beyond the noise of the drills? */
-static bool raises_risk(const struct ha_path *p, struct ha_waypoint *from,
-                        struct ha_waypoint *to, enum ha_loss_kind kind)
-{
-    if (from->twin == to->twin || from->variant.refusal != NULL ||
-        to->variant.refusal != NULL || risk_at(p, from, kind).value == 1) {
-        return false;
-    }
-    const struct sim_estimate more =
-        ha_estimate_less(risk_at(p, to, kind), risk_at(p, from, kind));
-
-    return more.is_known && more.low > 0;
-}
-
-bool ha_path_gives_up_requirement(const struct ha_path *p, struct ha_waypoint *from,
-                                  struct ha_waypoint *to)
-{
-    const struct ha_tolerance needed = p->wishes.survive;
-
-    if (ha_waypoint_suffices(p->all, to, needed)) {
-        return false;
-    }
-    return ha_waypoint_suffices(p->all, from, needed) ||
-           (needed.has_drain && raises_risk(p, from, to, HA_LOSE_NODE_IN_DRAIN)) ||
-           raises_risk(p, from, to,
-                       needed.loss >= HA_SURVIVES_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE);
-}
-
-bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
-{
-    const double small_s = HA_SMALL_FRAC * step->level_s;
-    /* A free step would be advised, so it is left out also on a strong suspicion; whole
-     * runs are too rough for that. A paid step would not, so it is called harmful only
-     * beyond doubt. */
-    const double sure_s = step->is_setting ? 0 : HA_WORTH_FRAC * step->level_s;
-    const bool is_harm = step->saved_s.is_known && step->least_s < -small_s;
-
-    if (is_harm &&
-        (step->saved_s.high < -sure_s || step->least_s < step->saved_s.value)) {
-        const struct ha_design *design = &step->to->variant.target->design;
-
-        design = design->n_guesses > 0 ? design : &p->start->variant.target->design;
-        step->why_not =
-            TEXT("it adds %s of downtime a year%s", ha_step_time(-step->least_s).s,
-                 step->saved_s.value < -small_s || design->n_guesses == 0
-                     ? ""
-                     : TEXT(", if %s", ha_other_reading_words(&p->all->arena, design)));
-    } else if (is_harm && !p->all->is_direct && step->is_setting &&
-               step->least_s < -2 * small_s) {
-        step->why_not = "it may add downtime";
-    } else if (ha_recovery_meets(&p->start->variant.target->recovery,
-                                 &p->wishes.objectives) &&
-               !ha_recovery_meets(&step->to->variant.target->recovery,
-                                  &p->wishes.objectives)) {
-        step->why_not = "a recovery would no longer meet --rto or --rpo";
-    } else if (plays_losses && ha_path_given_up(p, step->to) != NULL) {
-        step->why_not = TEXT("the service would no longer tolerate %s",
-                             ha_path_given_up(p, step->to));
-    } else if (plays_losses && ha_path_gives_up_requirement(p, p->here, step->to)) {
-        step->why_not = TEXT(ha_waypoint_suffices(p->all, p->here, p->wishes.survive)
-                                 ? "the service would no longer tolerate %s"
-                                 : "it raises the outage risk for %s",
-                             ha_tolerance_words(p->wishes.survive));
-    } else {
-        return false;
-    }
-    step->state = HA_STEP_HARMFUL;
-    return true;
 }
 
 /* ---- taking ---- */

@@ -52,6 +52,9 @@ struct ha_waypoints {
     /* The command's budget. It applies if the runner's policy points to it. */
     struct ha_event_budget budget;
     struct ha_tolerance required; /* The failures that the user asks to tolerate. */
+    /* If true, every failure is also drilled on partly full nodes (drills/judgement.c).
+     * Otherwise only the required ones are. */
+    bool drills_all_busy;
     const char *rules; /* Selects the lint rules to check, as in ha_lint_run. */
     /* The file that lists accepted findings. If this is NULL, the file HA_LINT_CONFIG
      * is used, provided that it exists. */
@@ -199,6 +202,13 @@ enum ha_survives ha_waypoint_survives(struct ha_waypoints *all, struct ha_waypoi
 /* Returns true if the design tolerates a node failure during a drain under both
  * readings, and does not need a lucky placement for that. */
 bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w);
+
+/* These two work like the two above, but give the design the benefit of a lucky
+ * placement, and of any doubt about the host. Such a pass meets no requirement, but
+ * advice must not give it up. */
+enum ha_survives ha_waypoint_may_survive(struct ha_waypoints *all,
+                                         struct ha_waypoint *w);
+bool ha_waypoint_may_survive_drain(struct ha_waypoints *all, struct ha_waypoint *w);
 
 /* Returns true if `from` tolerates a node failure during a drain, `to` does not, and
  * chance does not explain the difference. Only the usual reading is simulated. */

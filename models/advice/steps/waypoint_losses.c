@@ -7,6 +7,7 @@
  */
 #include "models/advice/steps/waypoint.h"
 #include "models/drills/outcomes/outcome_drills.h"
+#include "models/lint/misplaced_volumes.h"
 #include "models/readers/control_plane_balancer.h"
 #include "sim/check.h"
 
@@ -41,13 +42,39 @@ static struct ha_waypoint *cautious(struct ha_waypoint *w)
                : ha_waypoint_other_reading(w->owner, w);
 }
 
-enum ha_survives ha_waypoint_survives(struct ha_waypoints *all, struct ha_waypoint *w)
+/* Returns the reading under which designs are set against each other. No fix of the
+ * pods settles a doubt about the host. If its file server were taken to be a single
+ * machine, all designs would fail alike, and no spread would seem to help. */
+static struct ha_waypoint *cautious_about_pods(struct ha_waypoint *w)
+{
+    const struct ha_design *design = w->lint.design;
+
+    for (uint32_t i = 0; design != NULL && i < design->n_guesses; i++) {
+        if (ha_setting_below(design->guess[i].taken, "host") == NULL) {
+            return cautious(w);
+        }
+    }
+    return w;
+}
+
+static enum ha_survives played_both(struct ha_waypoints *all, struct ha_waypoint *w,
+                                    struct ha_waypoint *reading)
 {
     const enum ha_survives own = played(all, w);
-    const enum ha_survives other =
-        own == HA_SURVIVES_NONE ? own : played(all, cautious(w));
+    const enum ha_survives other = own == HA_SURVIVES_NONE ? own : played(all, reading);
 
     return other < own ? other : own;
+}
+
+enum ha_survives ha_waypoint_survives(struct ha_waypoints *all, struct ha_waypoint *w)
+{
+    return played_both(all, w, cautious(w));
+}
+
+enum ha_survives ha_waypoint_may_survive(struct ha_waypoints *all,
+                                         struct ha_waypoint *w)
+{
+    return played_both(all, w, cautious_about_pods(w));
 }
 
 struct ha_outcomes ha_waypoint_outcomes(struct ha_waypoint *w, uint32_t judged)
@@ -125,16 +152,24 @@ const struct ha_workload *ha_waypoint_luck(const struct ha_waypoint *w)
     return w->lint.design != NULL ? ha_waypoint_evidence(w).lucky : NULL;
 }
 
-static struct ha_input_evidence drill_evidence(const struct ha_waypoint *w)
+/* Plays a failure on partly full nodes too, if no hard rule guards against it. */
+static struct ha_input_evidence drill_evidence(const struct ha_waypoint *w,
+                                               struct ha_tolerance failure)
 {
-    return ha_drilled_evidence_of(&w->owner->arena, own_case(w), w->owner->required);
+    if (!w->owner->drills_all_busy) {
+        failure = w->owner->required;
+    } else if (failure.has_drain) {
+        failure.loss = HA_SURVIVES_NODE;
+    }
+    return ha_drilled_evidence_of(&w->owner->arena, own_case(w), failure);
 }
 
 enum ha_survives ha_waypoint_assures(struct ha_waypoints *all, struct ha_waypoint *w)
 {
     const enum ha_survives drilled = ha_waypoint_survives(all, w);
+    const struct ha_tolerance most = {.loss = drilled};
 
-    return w->lint.design != NULL ? ha_assured(drilled, drill_evidence(w).luck)
+    return w->lint.design != NULL ? ha_assured(drilled, drill_evidence(w, most).luck)
                                   : drilled;
 }
 
@@ -157,11 +192,11 @@ bool ha_waypoint_suffices(struct ha_waypoints *all, struct ha_waypoint *w,
 static bool assures(struct ha_waypoints *all, struct ha_waypoint *w,
                     struct ha_tolerance failure, bool is_glance)
 {
-    struct ha_waypoint *const reading[] = {w, cautious(w)};
+    struct ha_waypoint *const reading[] = {w, cautious_about_pods(w)};
     bool does = w->variant.refusal == NULL && reading[1]->variant.refusal == NULL;
 
     if (does && w->lint.design != NULL) {
-        const struct ha_input_evidence input = drill_evidence(w);
+        const struct ha_input_evidence input = drill_evidence(w, failure);
 
         does = failure.has_drain ? input.drain_luck == NULL
                                  : ha_assured(failure.loss, input.luck) == failure.loss;
@@ -232,5 +267,11 @@ bool ha_waypoint_confirm(struct ha_waypoints *all, struct ha_waypoint *w)
 
 bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w)
 {
-    return assures(all, w, (struct ha_tolerance){.has_drain = true}, false);
+    return assures(all, w, (struct ha_tolerance){.has_drain = true}, false) &&
+           played_drain(all, cautious(w));
+}
+
+bool ha_waypoint_may_survive_drain(struct ha_waypoints *all, struct ha_waypoint *w)
+{
+    return played_drain(all, w) && played_drain(all, cautious_about_pods(w));
 }

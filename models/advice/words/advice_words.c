@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Writes the summary's caveats: what the figures leave out, and what the choice rests
  * on. They only describe the choice, which design_choice.h makes. */
-#include <string.h>
-
 #include "models/design/reading_words.h"
-#include "models/inputs/input_range.h"
 #include "models/lint/migration.h"
 #include "models/readers/unread_cluster.h"
 #include "models/advice/words/decision_words.h"
@@ -12,27 +9,6 @@
 
 #define TEXT(...)  sim_arena_printf(d->arena, __VA_ARGS__)
 #define NAME(text) ha_short(text, 48).s
-
-/* Names the failure rate or time at whose extreme another design would win. */
-static struct ha_hinted sensitivity(const struct ha_decision *d)
-{
-    const struct ha_sensitivity *doubt = &d->choice.sensitivity;
-    const struct ha_advice_row *own = &d->row[d->design[d->start_design].row];
-
-    if (!doubt->changes) {
-        return ha_unhinted(NULL);
-    }
-    /* The bare name of a single design would mean that design without its fixes. */
-    const bool is_own = d->n_compared == 1 && strcmp(doubt->design, own->design) == 0;
-
-    return ha_with_hint(
-        d->arena,
-        TEXT("The choice depends on an unmeasured input: %s. At the %s "
-             "end of its range, use %s",
-             ha_input_words(doubt->param).s, doubt->is_high ? "high" : "low",
-             ha_row_title(d, d->arena, is_own ? own->name : doubt->design)),
-        TEXT(" (%s)", doubt->setting));
-}
 
 static struct ha_hinted unknown_load(const struct ha_decision *d)
 {
@@ -116,7 +92,6 @@ void ha_summary_add_details(const struct ha_decision *d, struct ha_summary *s)
         s->unread.text = ha_join(d->arena, TEXT("%s.", ha_capital(d->arena, cluster)),
                                  s->unread.text);
     }
-    s->sensitivity = sensitivity(d);
     s->chosen_for = ha_choice_words(d->choice.reason);
     if (d->recommends) { /* these speak of the chosen design */
         const char *text = ha_join(d->arena, only_spot(d), caveat(d));

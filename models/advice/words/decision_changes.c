@@ -10,6 +10,7 @@
  */
 #include <string.h>
 
+#include "models/advice/change_order.h"
 #include "models/advice/words/decision_words.h"
 #include "models/lint/finding_words.h"
 #include "models/lint/misplaced_volumes.h"
@@ -62,7 +63,7 @@ struct change {
     bool is_in_headline;
     uint32_t n_joined; /* The number of further fixes that its words name. */
     bool is_switch;    /* True for the switch to another design, which has no step. */
-    bool scales;       /* True for a switch that changes only counts or the store. */
+    bool is_quota;
 };
 
 struct changes {
@@ -118,7 +119,9 @@ static void add_fixes(const struct ha_decision *d, struct changes *all,
     for (uint32_t i = 0; i < step->edits.n; i++) {
         const struct ha_lint_finding *f = &step->edits.finding[i];
         const struct ha_lint *lint =
-            f->rule == own && step->from != NULL ? &step->from->lint : &step->to->lint;
+            f->rule == own && step->from != NULL && step->design == NULL
+                ? &step->from->lint
+                : &step->to->lint;
         const char *id = ha_step_id(d->arena, lint, f);
 
         if (f->rule != own && f->rule->cure != NULL && !ha_words_have(all->ids, id)) {
@@ -145,11 +148,15 @@ static bool add_switch(const struct ha_decision *d, const struct ha_table_row *f
     if (d->keeps || (d->today == d->start && !lacks_current)) {
         return false;
     }
+    const struct ha_step *turn = d->path.first;
+    const struct ha_waypoint *next = turn != NULL && turn->sizing != NULL
+                                         ? turn->to
+                                         : d->design[d->choice.design].root;
     const char *name = ha_design_words(d, &d->shown[d->chosen]);
     const char *difference = ha_difference_words(
         d->arena,
         lacks_current ? d->patch.lint->design : &first->row->finding.target->design,
-        &d->design[d->choice.design].root->variant.target->design);
+        &next->variant.target->design);
     const char *text = d->shown[d->chosen].is_proposed
                            ? d->design[d->choice.design].action
                            : TEXT("switch to %s", name);
@@ -162,9 +169,7 @@ static bool add_switch(const struct ha_decision *d, const struct ha_table_row *f
     if (difference != NULL && (first->is_current || lacks_current)) {
         text = is_all ? difference : TEXT("%s: %s", text, difference);
     }
-    add(d, all,
-        (struct change){"@", text, .is_in_headline = true, .is_switch = true,
-                        .scales = is_all});
+    add(d, all, (struct change){"@", text, .is_in_headline = true, .is_switch = true});
     return difference != NULL;
 }
 
@@ -174,7 +179,8 @@ static void add_step(const struct ha_decision *d, struct changes *all,
                      const struct ha_step *step, enum ha_survives before)
 {
     if (step->design != NULL || (step->state == HA_STEP_PRACTICE && step->is_setting)) {
-        add_fixes(d, all, step, NULL);
+        add_fixes(d, all, step,
+                  step->sizing != NULL ? step->sizing->finding->rule : NULL);
         return;
     }
     const struct ha_lint_finding *f =
@@ -223,27 +229,43 @@ static void list_changes(const struct ha_decision *d, const struct ha_summary *s
     }
 }
 
-/* A new pod's volume binds where the pod first runs, and no later rule can move it.
- * Returns true if `c` is a placement rule that must therefore come before `growth`. It
- * does not if the nodes or the store change too, because the rule may need them. */
-static bool precedes(const struct ha_summary *s, const struct change *c,
-                     const struct change *growth)
+/* A manifest must keep a line of its own if the minor changes share one. */
+static enum ha_change_role role_of(const struct changes *all, const struct change *c)
 {
-    const struct ha_design *now = &s->current->row->finding.target->design;
-    const struct ha_design *then = &s->recommended->row->finding.target->design;
-
-    if (!(has_rule(c, HA_LINT_no_selector) || has_rule(c, HA_LINT_wrong_selector) ||
-          has_rule(c, HA_LINT_shared_zone) || has_rule(c, HA_LINT_shared_node)) ||
-        !growth->scales || !s->current->is_current ||
-        now->n_workloads != then->n_workloads) {
-        return false;
+    if (c->is_switch) {
+        return HA_DESIGN_SWITCH;
     }
-    const uint32_t w = c->finding->workload;
+    if (c->is_quota) {
+        return HA_QUOTA_RAISE;
+    }
+    if (c->step != NULL || c->is_in_headline) {
+        return HA_MAJOR_FIX;
+    }
+    return has_manifest(c) && all->n > MOST_LINES ? HA_MAJOR_FIX : HA_MINOR_FIX;
+}
 
-    return now->host.n_nodes == then->host.n_nodes &&
-           now->host.n_zones == then->host.n_zones &&
-           now->vcluster.store == then->vcluster.store && w < now->n_workloads &&
-           now->workload[w]->replicas < then->workload[w]->replicas;
+/* Sorts the changes by their ranks. Returns the number of those that are not minor. */
+static uint32_t sort_changes(const struct ha_decision *d, struct changes *all)
+{
+    const struct ha_design *now = &d->row[d->start].finding.target->design;
+    const struct ha_design *next = &d->row[d->today].finding.target->design;
+    const struct changes listed = *all;
+    uint32_t n_major = 0;
+
+    all->n = 0;
+    for (enum ha_change_rank rank = 0; rank < HA_N_CHANGE_RANKS; rank++) {
+        if (rank == HA_MINOR_CHANGE) {
+            n_major = all->n;
+        }
+        for (const struct change *c = listed.change; c < listed.change + listed.n;
+             c++) {
+            if (ha_rank_change(now, next, role_of(&listed, c), c->finding) == rank) {
+                all->change[all->n++] = *c;
+            }
+        }
+    }
+    SIM_CHECK(all->n == listed.n);
+    return n_major;
 }
 
 /* ---- words ---- */
@@ -413,43 +435,25 @@ void ha_summary_add_changes(const struct ha_decision *d, struct ha_summary *s)
 {
     struct changes all = {.n = 0};
     const char *file = "";
-    uint32_t n_major = 0;
 
-    /* The quota comes first, because the API server refuses pods that exceed it. */
     for (uint32_t i = 0; i < d->patch.settings.n; i++) {
         if (ha_setting_below(d->patch.settings.word[i], QUOTA_KEY) != NULL) {
-            add(d, &all, (struct change){"raise the ResourceQuota", .workloads = ""});
-            n_major = 1;
+            add(d, &all,
+                (struct change){"raise the ResourceQuota", .workloads = "",
+                                .is_quota = true});
         }
     }
-    const struct ha_host *host = &s->recommended->row->finding.target->design.host;
-    /* Machines are removed last, when no client depends on their addresses. */
-    const bool shrinks =
-        host->is_dedicated &&
-        host->n_nodes < s->current->row->finding.target->design.host.n_nodes;
-    bool has_difference = !s->is_new && !shrinks && add_switch(d, s->current, &all);
+    const bool has_difference = !s->is_new && add_switch(d, s->current, &all);
 
     list_changes(d, s, &all);
-    has_difference |= !s->is_new && shrinks && add_switch(d, s->current, &all);
-    /* The major changes move to the front, and keep their order. Volumes come first,
-     * because any other change restarts the pods, which loses data without them. */
-    for (uint32_t i = 0; i < all.n; i++) {
-        const struct change own = all.change[i];
 
-        if (own.step != NULL || own.is_in_headline ||
-            (has_manifest(&own) && all.n > MOST_LINES)) {
-            uint32_t at = has_rule(&own, HA_LINT_temporary_data) ? 0 : n_major;
-
-            at -= at > 0 && precedes(s, &own, &all.change[at - 1]);
-            memmove(&all.change[at + 1], &all.change[at], (i - at) * sizeof(own));
-            all.change[at] = own;
-            n_major++;
-        }
-        s->n_unnamed += own.is_in_headline ? 0 : 1 + own.n_joined;
-        s->n_fixes += own.is_switch ? 0 : 1 + own.n_joined;
-    }
+    const uint32_t n_major = sort_changes(d, &all);
     const struct change *end = all.change + all.n;
 
+    for (const struct change *c = all.change; c < end; c++) {
+        s->n_unnamed += c->is_in_headline ? 0 : 1 + c->n_joined;
+        s->n_fixes += c->is_switch ? 0 : 1 + c->n_joined;
+    }
     s->step = sim_arena_calloc(d->arena, MOST_LINES, sizeof(*s->step));
     s->change = sim_arena_calloc(d->arena, all.n + 1, sizeof(*s->change));
     for (const struct change *c = all.change; c < end; c = all.change + s->n_changes) {

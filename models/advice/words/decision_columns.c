@@ -120,6 +120,49 @@ bool ha_all_need_licence(const struct ha_summary *s)
     return true;
 }
 
+/* A cell describes the drills under the usual reading. But it shows a pass only if
+ * --survive would give one. */
+static void fill_failures(const struct ha_decision *d, struct ha_table_row *r)
+{
+    static const enum ha_column_kind column_of[HA_N_TABLE_FAILURES] = {
+        [HA_NODE_FAILS] = HA_COLUMN_NODE,
+        [HA_ZONE_FAILS] = HA_COLUMN_ZONE,
+        [HA_REGION_FAILS] = HA_COLUMN_REGION,
+        [HA_NODE_FAILS_IN_DRAIN] = HA_COLUMN_DRAIN};
+    const struct ha_advice_row *row = r->row;
+    struct ha_table_cell *cell = r->cell;
+
+    cell[HA_COLUMN_NODE] = toned("stays up", HA_TONE_FINE);
+    if (row->tolerates == HA_SURVIVES_NONE) {
+        cell[HA_COLUMN_NODE] =
+            toned(row->is_lucky ? "not assured" : node_risk_words(r), HA_TONE_FAULT);
+    }
+    cell[HA_COLUMN_ZONE] = risk_cell(d, &row->zone);
+    cell[HA_COLUMN_DRAIN] = risk_cell(d, &row->drain);
+    /* A best case never loses its pod, but three real members would go down here. */
+    if (r->is_by_hand && ha_risk_is_none(&row->drain)) {
+        cell[HA_COLUMN_DRAIN] = plain(NULL);
+    }
+    cell[HA_COLUMN_REGION] =
+        row->tolerates == HA_SURVIVES_REGION
+            ? toned("fails over", HA_TONE_FINE)
+            : toned(row->finding.target->regions != NULL ? "at risk" : "goes down",
+                    HA_TONE_FAULT);
+    if (row->is_unreachable) { /* It is down without any failure. */
+        cell[HA_COLUMN_NODE] = cell[HA_COLUMN_ZONE] = cell[HA_COLUMN_DRAIN] =
+            plain(NULL);
+    }
+    for (int k = 0; k < HA_N_TABLE_FAILURES; k++) {
+        const struct ha_failure_verdict v = row->verdict_on[k];
+        struct ha_table_cell *own = &cell[column_of[k]];
+
+        if (own->tone == HA_TONE_FINE && v.is_known && v.verdict != HA_SLO_MET) {
+            *own = v.verdict == HA_SLO_OPEN ? plain("undecided")
+                                            : toned("at risk", HA_TONE_FAULT);
+        }
+    }
+}
+
 static void fill_row(const struct ha_decision *d, const struct ha_summary *s,
                      struct ha_table_row *r)
 {
@@ -145,26 +188,8 @@ static void fill_row(const struct ha_decision *d, const struct ha_summary *s,
     }
     cell[HA_COLUMN_RTO] = recovery_cell(d, &target->recovery, true);
     cell[HA_COLUMN_RPO] = recovery_cell(d, &target->recovery, false);
-    cell[HA_COLUMN_NODE] = toned("stays up", HA_TONE_FINE);
-    if (row->tolerates == HA_SURVIVES_NONE) {
-        cell[HA_COLUMN_NODE] =
-            toned(row->is_lucky ? "not assured" : node_risk_words(r), HA_TONE_FAULT);
-    }
-    cell[HA_COLUMN_ZONE] = risk_cell(d, &row->zone);
     cell[HA_COLUMN_QUORUM] = plain(TEXT("%s", ha_quorum_cell(r).s));
-    cell[HA_COLUMN_DRAIN] = risk_cell(d, &row->drain);
-    /* A best case never loses its pod, but three real members would go down here. */
-    if (r->is_by_hand && ha_risk_is_none(&row->drain)) {
-        cell[HA_COLUMN_DRAIN] = plain(NULL);
-    }
-    cell[HA_COLUMN_REGION] =
-        row->tolerates == HA_SURVIVES_REGION
-            ? toned("fails over", HA_TONE_FINE)
-            : toned(target->regions != NULL ? "at risk" : "goes down", HA_TONE_FAULT);
-    if (row->is_unreachable) { /* It is down without any failure. */
-        cell[HA_COLUMN_NODE] = cell[HA_COLUMN_ZONE] = cell[HA_COLUMN_DRAIN] =
-            plain(NULL);
-    }
+    fill_failures(d, r);
     for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
         cell[HA_COLUMN_OUTCOME + (unsigned)k] =
             plain(TEXT("%s", ha_outcome_text(&row->outcomes, k).s));
@@ -270,13 +295,9 @@ static void add_failure(struct ha_summary *s, enum ha_column_kind k, bool is_req
         add(s, k, HA_RANK_SAME, heading);
     }
     for (struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        const enum ha_reason why = r->row->judgement.loss_reason;
         const bool is_fine = r->cell[k].tone == HA_TONE_FINE;
 
-        if (is_fine && (why == HA_REASON_DOUBT || why == HA_REASON_UNREAD)) {
-            r->cell[k] = plain("undecided");
-        } else if (!is_required && !is_fine &&
-                   (!is_tolerated || k == HA_COLUMN_DRAIN)) {
+        if (!is_required && !is_fine && (!is_tolerated || k == HA_COLUMN_DRAIN)) {
             r->cell[k].tone = HA_TONE_PLAIN;
         }
     }

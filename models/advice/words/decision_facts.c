@@ -12,6 +12,7 @@
 #include "models/advice/steps/step_migration.h"
 #include "models/advice/words/decision_words.h"
 #include "models/advice/words/quorum_words.h"
+#include "models/design/round_trips.h"
 #include "models/fleet/fleet_load.h"
 #include "models/inputs/input_range.h"
 #include "models/lint/finding_words.h"
@@ -19,6 +20,7 @@
 #include "models/lint/machine_migration.h"
 #include "models/lint/migration.h"
 #include "models/text/short_list.h"
+#include "models/workloads/election.h"
 
 #define TEXT(...) sim_arena_printf(f->arena, __VA_ARGS__)
 
@@ -352,6 +354,24 @@ static bool holds_in_all_rows(const struct ha_summary *s, const char *brief)
     return true;
 }
 
+/* Sites that the user has yet to choose may be much farther apart than the catalogue
+ * assumes, and every write of a quorum waits for a round trip between them. */
+static void add_round_trip(struct ha_notes *notes, struct sim_arena *arena,
+                           const struct ha_design *design)
+{
+    double ms = 1e3 * ha_round_trip_mean_s(design);
+
+    if (ms == 0) { /* The catalogue has no such figure, so elections use their own. */
+        ms = 1e3 * 2 * ha_etcd_timing_default().network.median_s;
+    }
+    ha_notes_add(
+        notes, arena,
+        ha_assumed(HA_DECISIVE, "a round-trip time of %.3g ms between sites", ms),
+        "the round-trip time between sites is taken as %.3g ms on average; "
+        "roundTrips sets it for each pair of zones",
+        ms);
+}
+
 /* A screen leaves minor assumptions to its details, unless a pass rests on them. */
 struct ha_notes ha_shown_notes(struct sim_arena *arena, const struct ha_decision *d)
 {
@@ -381,6 +401,12 @@ struct ha_notes ha_shown_notes(struct sim_arena *arena, const struct ha_decision
         if (then.note[i].tag.bears_on_pass && !ha_notes_have(notes, &then.note[i])) {
             ha_notes_put(&shown, arena, then.note[i]);
         }
+    }
+    const struct ha_design *next =
+        &d->summary->recommended->row->finding.target->design;
+
+    if (ha_adds_site(&d->summary->current->row->finding.target->design, next)) {
+        add_round_trip(&shown, arena, next);
     }
     return shown;
 }

@@ -258,6 +258,20 @@ static void add_doubts(struct ha_head *head, struct sim_arena *arena,
     add_doubt(head, ha_unhinted(d->premises.other_store));
 }
 
+/* Near an SLO, a design may pass as it is written, while its row with fixes is
+ * undecided. Returns true if no row of the table then explains the exit code. */
+static bool passes_unseen(const struct ha_decision *d)
+{
+    const struct ha_summary *s = d->summary;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        if (r->row->judgement.all == HA_SLO_MET) {
+            return false;
+        }
+    }
+    return s->best.all == HA_SLO_MET && !d->is_search && !d->is_interrupted;
+}
+
 static void add_choice(struct ha_head *head, struct sim_arena *arena,
                        const struct ha_decision *d)
 {
@@ -287,6 +301,11 @@ static void add_choice(struct ha_head *head, struct sim_arena *arena,
                              needs_changes ? limit : ""),
                         q->verdict, has_evidence ? q->evidence : NULL);
         }
+    }
+    if (passes_unseen(d)) {
+        add(head, (struct ha_claim){.lead = "",
+                                    .text = "The exit code judges the designs without "
+                                            "fixes, and one of those passes."});
     }
     add_doubts(head, arena, d);
 }
@@ -340,6 +359,5 @@ struct ha_head ha_head_of(struct sim_arena *arena, const struct ha_decision *d,
     } else {
         add_design(&head, arena, d);
     }
-    add_doubt(&head, s->sensitivity);
     return head;
 }

@@ -208,8 +208,7 @@ static void recommend(const struct ha_decision *d, struct ha_summary *s)
     const bool has_step = named.n > 0;
     const char *design = design_words(d, s, has_step);
     const char *remedy = remedy_words(d, s->recommended);
-    const char *ending = TEXT("%s%s", ha_tie_words(d),
-                              d->choice.sensitivity.changes ? " (low confidence)" : "");
+    const char *ending = ha_tie_words(d);
     struct ha_step rest = {.name = TEXT("make %u %sfix%s", s->n_unnamed,
                                         has_step ? "more " : "",
                                         s->n_unnamed == 1 ? "" : "es")};
@@ -331,8 +330,7 @@ static const char *drain_words(const struct ha_decision *d, const struct ha_summ
 }
 
 /* Says what the asked design tolerates, and whether a doubt or an unread file could
- * undo that. Pods that no hard rule spreads may have been drilled only on empty
- * nodes. */
+ * undo that. */
 static struct ha_hinted tolerance_words(const struct ha_decision *d,
                                         const struct ha_summary *s)
 {
@@ -342,15 +340,14 @@ static struct ha_hinted tolerance_words(const struct ha_decision *d,
         [HA_SURVIVES_REGION] = "recovers from a region outage"};
     const struct ha_advice_row *row = s->asked->row;
     const struct ha_input_evidence input = ha_waypoint_evidence(row->waypoint);
-    const unsigned untried = input.loose_losses & (HA_LOSE_NODE | HA_LOSE_ZONES) &
-                             ~row->waypoint->twin->drilled.busy_known;
-    const bool is_assumed = input.is_unread ||
-                            row->judgement.loss_reason == HA_REASON_DOUBT ||
-                            d->weakness->surely_survives[d->asked] < row->tolerates;
+    bool is_assumed = input.is_unread;
 
+    for (enum ha_table_failure k = HA_NODE_FAILS; k <= HA_REGION_FAILS; k++) {
+        is_assumed |= row->verdict_on[k].is_doubted &&
+                      ha_tolerance_of_failure(k).loss <= row->tolerates;
+    }
     SIM_CHECK(row->tolerates > HA_SURVIVES_NONE);
-    return with_cause(d, TEXT("%s%s, %s %s%s", when_words(d, s->asked),
-                              untried != 0 ? " and on empty nodes" : "", s->subject,
+    return with_cause(d, TEXT("%s, %s %s%s", when_words(d, s->asked), s->subject,
                               is_assumed ? "presumably " : "", words[row->tolerates]));
 }
 

@@ -174,15 +174,9 @@ static const char *const failures[] = {[HA_COLUMN_NODE] = "a node fails",
                                        [HA_COLUMN_ZONE] = "a zone fails",
                                        [HA_COLUMN_DRAIN] = "a node fails in a drain"};
 
-static bool stays_up(const struct ha_advice_row *row, enum ha_column_kind failure)
+static bool stays_up(const struct ha_table_row *r, enum ha_column_kind failure)
 {
-    if (row->judgement.loss_reason == HA_REASON_DOUBT) {
-        return false; /* Its cells say "undecided". */
-    }
-    if (failure == HA_COLUMN_NODE) {
-        return row->tolerates != HA_SURVIVES_NONE;
-    }
-    return ha_risk_is_none(failure == HA_COLUMN_ZONE ? &row->zone : &row->drain);
+    return r->cell[failure].tone == HA_TONE_FINE;
 }
 
 /* Returns what a running system needs for a change that it cannot simply take. */
@@ -205,7 +199,7 @@ static const char *sturdier_words(const struct ha_decision *d,
     const struct ha_table_row *best = NULL;
 
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        if (is_other(d, s, r) && stays_up(r->row, failure) &&
+        if (is_other(d, s, r) && stays_up(r, failure) &&
             r->row->tolerates >= own->row->tolerates &&
             (best == NULL || r->row->usd_month < best->row->usd_month - HA_LEAST_USD)) {
             best = r;
@@ -247,6 +241,16 @@ static const char *saving_words(const struct ha_decision *d, const struct ha_sum
                                 &other->finding.target->design));
 }
 
+/* Only the user can say whether the SLO is worth a site. */
+static const char *site_words(const struct ha_decision *d, const struct ha_summary *s)
+{
+    const struct ha_advice_row *other = d->aside.with_site;
+
+    return TEXT("Choosing %s%s %s meet the SLO.", ha_design_words(d, other),
+                money_words(d, s->recommended->row, other),
+                other->verdict == HA_SLO_MET ? "would" : "may");
+}
+
 /* Words the step that is left to the user. There must be one. */
 static const char *step_words(const struct ha_decision *d, const struct ha_summary *s)
 {
@@ -282,8 +286,11 @@ struct ha_hinted ha_option_words(const struct ha_decision *d,
     if (d->aside.saving != NULL) {
         return ha_unhinted(saving_words(d, s));
     }
+    if (d->aside.with_site != NULL) {
+        return ha_unhinted(site_words(d, s));
+    }
     enum ha_column_kind failure =
-        stays_up(own, HA_COLUMN_NODE) ? HA_COLUMN_ZONE : HA_COLUMN_NODE;
+        stays_up(s->recommended, HA_COLUMN_NODE) ? HA_COLUMN_ZONE : HA_COLUMN_NODE;
 
     if (sturdier_words(d, s, failure) == NULL) {
         if (first_option(d) != NULL) {

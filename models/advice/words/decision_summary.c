@@ -146,7 +146,7 @@ struct ha_more_cost ha_more_cost(const struct ha_decision *d,
     const struct ha_target *before = from->finding.target;
     const struct ha_target *after = to->finding.target;
     struct ha_more_cost more = {.is_for_cluster = ha_more_for_cluster(d, from, to) != 0,
-                                .adds_site = ha_adds_unpriced_site(from, to)};
+                                .adds_site = ha_adds_unpriced_site(before, after)};
 
     more.adds_several = after->design.host.n_zones > before->design.host.n_zones + 1;
     more.sites = more.adds_several ? "further sites" : "another site";
@@ -199,7 +199,7 @@ const char *ha_design_words(const struct ha_decision *d,
     /* `run --replicas` sets a number of replicas against that of the files. */
     const bool is_counted = d->row[d->start].is_added &&
                             d->design->written.request.replicas > 0 &&
-                            !row->is_proposed && (row->is_added || d->n_compared == 2);
+                            !row->is_proposed && d->n_compared == 2;
 
     const uint32_t n_members = ha_etcd_members(design);
 
@@ -372,6 +372,7 @@ static bool look_alike(const struct ha_decision *d, const struct ha_summary *sum
            is_same_text(x->cost, y->cost) &&
            is_same_text(x->cluster_cost, y->cluster_cost) &&
            x->row->tolerates == y->row->tolerates &&
+           ha_has_doubted_cell(x->row) == ha_has_doubted_cell(y->row) &&
            x->row->judgement.slo == y->row->judgement.slo &&
            x->row->judgement.loss == y->row->judgement.loss &&
            x->row->is_unreachable == y->row->is_unreachable &&

@@ -101,9 +101,6 @@ struct ha_summary {
     struct ha_hinted unread;
     /* Names a condition of the choice, such as a licence or an assumption. */
     struct ha_hinted caveat;
-    /* Names an input, such as a failure rate, that would make another design win if it
-     * were at an end of its uncertainty range. */
-    struct ha_hinted sensitivity;
     /* Says why the winner was chosen. This is only a phrase, such as "the cheapest
      * design that meets the SLO". */
     const char *chosen_for;

@@ -39,8 +39,10 @@ static uint32_t size_of(const struct ha_advice_row *row)
 
 bool ha_sizes_differ(const struct ha_decision *d)
 {
-    for (uint32_t i = 1; i < d->n_designs; i++) {
-        if (size_of(&d->row[d->design[i].row]) != size_of(&d->row[d->design[0].row])) {
+    const uint32_t own = size_of(&d->row[d->design[d->start_design].row]);
+
+    for (uint32_t i = 0; i < d->n_designs; i++) {
+        if (!d->design[i].is_replaced && size_of(&d->row[d->design[i].row]) != own) {
             return true;
         }
     }
@@ -86,10 +88,6 @@ static const char *spares_words(const struct ha_decision *d, const struct ha_sum
         const struct ha_advice_row *next = next_size(s, n);
         const char *mark = next != NULL ? ", " : " and ";
 
-        if (p != NULL &&
-            ha_program_is_quorum(p) != ha_program_is_quorum(counted(row))) {
-            return NULL; /* The rows count different things. */
-        }
         mark = p != NULL ? mark : "";
         p = counted(row);
         sizes = TEXT("%s%s%u", sizes, mark, n);
@@ -98,6 +96,12 @@ static const char *spares_words(const struct ha_decision *d, const struct ha_sum
     }
     if (p == NULL || p->copies.needed > 0 || ha_has_uncounted_pods(s)) {
         return NULL;
+    }
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        if (size_of(r->row) > 1 &&
+            ha_program_is_quorum(counted(r->row)) != ha_program_is_quorum(p)) {
+            return NULL; /* The rows count different things. */
+        }
     }
     return TEXT("With %s %s, %s can lose %s.", sizes,
                 ha_program_is_quorum(p) ? "members" : "replicas",

@@ -131,9 +131,6 @@ bool ha_is_resized(const struct ha_decision *d, const struct ha_advice_row *row)
 const char *ha_design_words(const struct ha_decision *d,
                             const struct ha_advice_row *row);
 
-/* Returns the members of a control plane's etcd, or 0 if none are simulated. */
-uint32_t ha_etcd_members(const struct ha_design *design);
-
 /* Returns the step from one design to another, such as "go from 1 to 3 etcd members".
  * Returns NULL if they differ in none of the things that design_difference.c lists. */
 const char *ha_difference_words(struct sim_arena *arena, const struct ha_design *from,

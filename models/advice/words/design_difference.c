@@ -35,16 +35,6 @@ static void add_count(struct ha_words *all, struct sim_arena *arena, uint32_t fr
     }
 }
 
-uint32_t ha_etcd_members(const struct ha_design *design)
-{
-    const struct ha_vcluster *vc = &design->vcluster;
-
-    if (!design->has_control_plane || !vc->store->is_raft) {
-        return 0;
-    }
-    return (vc->store->is_in_replica ? vc->cp : vc->etcd)->replicas;
-}
-
 /* Returns the layout of the outside system with this name, or else `otherwise`. */
 static const char *outside_words(const struct ha_design *design, const char *name,
                                  const char *otherwise)

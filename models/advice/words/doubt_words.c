@@ -19,7 +19,7 @@ static bool readings_differ(const struct ha_advice_row *row)
     const struct sim_estimate other_s = ha_other_downtime_s(&row->finding);
 
     return (target->other_reading != NULL || target->lacks_other_reading) &&
-           (!other_s.is_known || row->is_decided_by_guess ||
+           (!other_s.is_known || row->is_decided_by_guess || ha_has_doubted_cell(row) ||
             row->judgement.loss == HA_SLO_OPEN || changes_downtime(row));
 }
 
@@ -79,6 +79,13 @@ struct ha_hinted ha_doubt_sentence(const struct ha_decision *d)
             return ha_unhinted(NULL);
         }
         row = &d->row[i];
+    }
+    /* A doubt that decides a cell must be named, even if only another size has it. */
+    for (const struct ha_advice_row *r = d->row; r < d->row + d->n; r++) {
+        if (ha_has_doubted_cell(r) && r->finding.target->design.n_guesses >
+                                          row->finding.target->design.n_guesses) {
+            row = r;
+        }
     }
     const struct sim_estimate other_s = ha_other_downtime_s(&row->finding);
     const struct ha_design *own = &row->finding.target->design;

@@ -148,7 +148,7 @@ void ha_summary_add_quorum_figures(struct ha_summary *s)
 
         if (reads_worse(larger, smaller)) {
             larger->quorum_years = smaller->quorum_years;
-            larger->has_quorum_bound = smaller->has_quorum_bound;
+            larger->has_quorum_bound |= smaller->has_quorum_bound;
         }
     }
     for (struct ha_table_row *r = s->row; r < s->row + s->n; r++) {

@@ -135,20 +135,5 @@ struct ha_hinted ha_remaining_weakness(const struct ha_decision *d)
             all.plain = ha_join(d->arena, all.plain, own.plain);
         }
     }
-    /* A larger size may have too few on-demand nodes for the winner's fix. */
-    for (const struct ha_advice_row *row = d->row; row < d->row + d->n; row++) {
-        for (uint32_t i = 0; row->is_fixed && i < row->waypoint->lint.n; i++) {
-            const struct ha_lint_finding *f = &row->waypoint->lint.finding[i];
-
-            if (f->rule == &ha_lint_rules[HA_LINT_spot_members] && !row->is_proposed &&
-                !row->is_replaced && row->written != d->today &&
-                ha_words_have(d->row[d->chosen].fixes, f->rule->id)) {
-                const char *text = TEXT("With %s + fixes, %s.", row->title, f->why);
-
-                return (struct ha_hinted){ha_join(d->arena, all.text, text),
-                                          ha_join(d->arena, all.plain, text)};
-            }
-        }
-    }
     return all;
 }

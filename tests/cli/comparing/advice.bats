@@ -68,7 +68,7 @@ ask() {
     is '.advice.set | all(startswith("PodDisruptionBudget/"))'
     ask compare $corrected --replicas 1,3 --slo 99.9 --survive none --precision 10% -q
     is '.advice | .design == "1 replica" and .changes_with.design == "3 replicas"'
-    [[ $(tr -s ' \n' ' ' <<<"$out") == *"At the high end of its range, use 3 replicas (catalog."* ]]
+    refute grep -E 'choice depends|low confidence' <<<"$out"
 }
 
 @test "the exit code is about the design as written, also when its fixes meet the SLO" {

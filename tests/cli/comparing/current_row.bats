@@ -9,14 +9,14 @@ web=configs/applications/web.yaml
 etcd=controlPlane.backingStore.etcd.deploy.statefulSet
 
 # current TITLE FILE PATH A B: in both orders, only B's row is current, and the table
-# calls it TITLE. With an empty TITLE, no row is current.
+# calls it TITLE.
 current() {
     for values in "$4,$5" "$5,$4"; do
         nines compare "$2" --vary "$3=$values" --years 1 --method crude -o markdown \
             --export "json=$BATS_TEST_TMPDIR/json"
         expect_code 0
-        [ "$(jq -r '.advice.summary.rows[] | select(.current) | .name' "$BATS_TEST_TMPDIR/json")" = "${1:+$3: $5}" ]
-        [ -z "$1" ] || grep -F "$1 (current)" <<<"${out//\*/}"
+        [ "$(jq -r '.advice.summary.rows[] | select(.current) | .name' "$BATS_TEST_TMPDIR/json")" = "$3: $5" ]
+        grep -F "$1 (current)" <<<"${out//\*/}"
     done
 }
 
@@ -38,9 +38,12 @@ current() {
         Deployment/web.spec.template.spec.terminationGracePeriodSeconds 60 30
 }
 
-@test "no row is current if the files have neither value, even if the values have no effect" {
-    current "" $web Deployment/web.spec.revisionHistoryLimit 2 3
-    current "" $web Deployment/web.spec.minReadySeconds 5 10
+@test "the files get a row of their own if they have neither value, even if the values have no effect" {
+    for case in 'revisionHistoryLimit=2,3|the existing revision history limit' \
+        'minReadySeconds=5,10|the existing min ready seconds' 'replicas=4,5|3 web pods'; do
+        answers 0 "[.advice.summary.rows[] | select(.current) | .title] == [\"${case#*|}\"]" \
+            compare $web --vary "Deployment/web.spec.${case%|*}" --years 1 --method crude
+    done
 }
 
 @test "a plan does not list the current design a second time" {

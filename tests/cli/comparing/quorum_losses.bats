@@ -120,7 +120,7 @@ setup() {
     nines compare "$root/configs/reviews/vcluster.yaml" -f "$root/configs/reviews/gke.yaml" \
         --replicas 3,5,7 --precision 30%
     grep -E '^> 3 replicas [+] fixes .*  [1-9]0+ yr ' out
-    grep -E '^  7 replicas [+] fixes .*  (over )?[1-9],?00+ yr ' out
+    grep -E '^  7 replicas on [0-9]+ nodes .*  (over )?[1-9],?00+ yr ' out
 }
 
 @test "the slide's title names the zones if the rows differ in them" {

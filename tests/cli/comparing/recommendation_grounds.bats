@@ -37,7 +37,7 @@ ask() {
     valid "$root/$schemas/nines-compare-v1.schema.json" json
     is '.advice.other_store | test("embedded etcd")'
     is '[.designs[].design.about | test("SQLite")] == [true, false]'
-    ask compare oss.yaml --vary replicas=3,5 --years 2 --method crude
+    ask compare oss.yaml --vary replicas=3,5 --precision 50%
     expect_code 0
     is '.advice.other_store | test("deployed etcd")'
     is '.advice.set | index("controlPlane.backingStore.etcd.deploy.enabled=true")'

@@ -209,7 +209,9 @@ chain() {
     ask compare two-rooms.yaml --baseline '5 nodes' --replicas 3,5 --survive none --precision 5% --set catalog.zone.major.rate=2/y \
         --set 'catalog.zone.major.node_frac.value=0.5,catalog.zone.major.node_frac.range={0.4,1}'
     is '.advice | .design == "5 nodes" and .changes_with == {input: "zone.major.node_frac", end: "high", design: "3 nodes"}'
-    [[ $(tr -s ' \n' ' ' <<<"$out") == *"At the high end of its range, use 3 nodes (catalog.zone.major.node_frac=1)."* ]]
+    ask compare two-rooms.yaml --baseline '5 nodes' --replicas 3,5 --survive none --precision 5% --set catalog.zone.major.rate=2/y \
+        --set catalog.zone.major.node_frac=1
+    is '.advice.design == "3 nodes"'
 }
 
 @test "the failover of a single store is a step with its gain, its way and its rank, in run and lint" {

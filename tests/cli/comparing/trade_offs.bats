@@ -28,7 +28,7 @@ load ../application_helpers
 @test "shares of spot nodes have names, and the cheaper one has its price" {
     nines compare configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml --vary spot=0%,50% -v
     expect_code 0
-    out_has "Recommendation: keep today's nodes"
+    out_has "Recommendation: keep 36% spot nodes"
     out_has '  on-demand nodes + fixes  '
     grep -E '^  50% spot nodes.* [$][0-9]' <<<"$out"
     refute out_has 'hardly cut'

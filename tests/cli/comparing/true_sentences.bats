@@ -210,9 +210,9 @@ local_etcd() {
     says "in 3 zones, give kv volumes"
 }
 
-@test "the row of another store says that it has the chart's single member" {
+@test "the row of another store says how many members it has" {
     nines compare configs/designs/embedded-etcd.yaml --vary store=etcd.embedded,etcd.deploy --survive node "${quick[@]}"
-    grep -E '^  deployed etcd, 1-member.* goes down' <<<"$out"
+    grep -E '^  deployed etcd \(3 members\) .* stays up' <<<"$out"
 }
 
 @test "no row is marked for a fix that a short run has not simulated" {
@@ -408,15 +408,14 @@ local_etcd() {
     says "PDB allow drains"
 }
 
-@test "a size that has too few on-demand nodes for the winner's fix gets a warning" {
+@test "a size that has too few on-demand nodes for the winner's fix gets them" {
     local_etcd 3 'affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [
         {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: kv}}}]}}'
     sed -i 's/storageClassName: local-path//' "$t/kv.yaml"
     file eks.yaml <<<'{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, metadata: {name: a, region: eu-west-1},
         availabilityZones: [eu-west-1a], managedNodeGroups: [{name: a, desiredCapacity: 4}, {name: b, desiredCapacity: 3, spot: true}]}'
-    nines compare "$t/kv.yaml" -f "$t/eks.yaml" --replicas 3,5 --precision 50%
-    says "With 5 replicas + fixes, "
-    says "may run on spot machines"
+    answers 0 '.fixed[-1] | .design == "5 replicas on 8 nodes in 3 zones" and any(.fixes[]; . == "spot-members")' \
+        compare "$t/kv.yaml" -f "$t/eks.yaml" --replicas 3,5 --precision 50%
 }
 
 @test "a store that needs a new cluster gets no steps for the running one" {

@@ -26,10 +26,10 @@ web() {
     ends 0 "$t/web.yaml" -f "$t/one.yaml" --survive node
 }
 
-@test "without a requirement, the head says if only empty nodes were drilled" {
+@test "without a requirement, partly full nodes are drilled too" {
     web 2
     ends 0 "$t/web.yaml" --zones 2
-    says "As configured and on empty nodes, web tolerates"
+    says "a zone outage may take web down"
     ends 0 "$t/web.yaml" --zones 2 --set host.usage=0%
     says "As configured, web tolerates"
 }

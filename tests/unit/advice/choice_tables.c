@@ -14,6 +14,8 @@
 
 #define TAKES(kind, s) .outcomes.of[HA_OUTCOME_##kind] = {true, s, s, s, .high_s = (s)}
 
+#define BUT(objection) .has[HA_##objection] = true
+
 #define SYNCS(s) TAKES(CONTROL_PAUSE, s)
 
 struct row {
@@ -68,15 +70,13 @@ Test(choice_tables, money_must_buy_a_twentieth_of_the_downtime)
         {"free tolerance",
          2,
          {{HAS(50, 30)}, {HAS(50, 30)}, {HAS(51, 30), .tolerance = 4}}},
-        {"only spot",
-         0,
-         {{HAS(50, 30)}, {HAS(40, 9), .is_only_spot = true}, {HAS(50, 70)}}},
+        {"only spot", 0, {{HAS(50, 30)}, {HAS(40, 9), BUT(ONLY_SPOT)}, {HAS(50, 70)}}},
         {"unreliable",
          0,
          {{HAS(50, 30)}, {HAS(9, 30), .is_unreliable = true}, {HAS(50, 70)}}},
         {"a failure is given up",
          2,
-         {{HAS(50, 70)}, {HAS(50, 30), .gives_up_failure = true}, {HAS(50, 50)}}}};
+         {{HAS(50, 70)}, {HAS(50, 30), BUT(GIVES_UP_FAILURE)}, {HAS(50, 50)}}}};
 
     check(rows, sizeof(rows) / sizeof(*rows), false);
 }
@@ -86,11 +86,11 @@ Test(choice_tables, only_a_requirement_buys_a_site_or_members_beyond_three)
     struct row rows[] = {
         {"a site",
          0,
-         {{HAS(200, 150)}, {HAS(100, 150), .adds_site = true}, {HAS(200, 250)}}},
+         {{HAS(200, 150)}, {HAS(100, 150), BUT(FURTHER_SITE)}, {HAS(200, 250)}}},
         {"a required site",
          1,
          {{HAS(200, 150), .shortfall = 2},
-          {HAS(100, 900), .adds_site = true},
+          {HAS(100, 900), BUT(FURTHER_SITE)},
           {HAS(200, 250), .shortfall = 2}}},
         {"three in place of one",
          1,
@@ -122,7 +122,7 @@ Test(choice_tables, a_required_failure_comes_before_downtime_and_price)
                           0,
                           {{HAS(50, 30), .shortfall = 2},
                            {HAS(50, 50), .shortfall = 2},
-                           {HAS(50, 70), .is_barred = true}}},
+                           {HAS(50, 70), BUT(OVER_BUDGET)}}},
                          {"the present store in a tie, with its licence",
                           2,
                           {{HAS(90, 30), .shortfall = 2, .is_licensed = true},
@@ -155,7 +155,7 @@ Test(choice_tables, the_cheapest_design_that_may_meet_the_slo_wins)
         {"an unsound quorum is no saving",
          0,
          {{IS(20, 50, MET), .topology = 3},
-          {IS(50, 30, MET), .topology = 2, .is_unsound = true},
+          {IS(50, 30, MET), .topology = 2, BUT(UNSOUND_QUORUM)},
           {IS(19, 70, MET)}}},
         {"as undecided, and faster",
          1,
@@ -235,8 +235,8 @@ Test(choice_tables, a_tie_goes_to_tolerance_then_to_outcomes_then_to_the_present
         {"unknown prices",
          1,
          {{HAS(90, 30)},
-          {HAS(50, HA_UNKNOWN_USD + 30)},
-          {HAS(50, HA_UNKNOWN_USD + 50), .tolerance = 5}}}};
+          {HAS(50, 30), BUT(UNPRICED_PROPOSAL)},
+          {HAS(50, 50), BUT(UNPRICED_PROPOSAL), .tolerance = 5}}}};
 
     check(rows, sizeof(rows) / sizeof(*rows), false);
 }
@@ -269,4 +269,69 @@ Test(choice_tables, without_a_present_design_the_first_has_no_advantage)
     c.order = (const uint32_t[]){0, 2, 1};
     cr_expect_eq(ha_contest_choose(&c, false).design, 2);
     cr_expect(row.offer[1].is_tied && !row.offer[0].is_tied);
+}
+
+Test(choice_tables, an_slo_buys_a_site_only_if_it_has_a_price)
+{
+    struct row rows[] = {{"no price",
+                          0,
+                          {{IS(50, 30, MISSED)},
+                           {IS(20, 30, MET), BUT(FURTHER_SITE), BUT(UNPRICED_SITE)},
+                           {IS(50, 70, MISSED)}}},
+                         {"a price",
+                          1,
+                          {{IS(50, 30, MISSED)},
+                           {IS(20, 900, MET), BUT(FURTHER_SITE)},
+                           {IS(50, 70, MISSED)}}},
+                         {"a required failure",
+                          1,
+                          {{IS(50, 30, MET), .shortfall = 2},
+                           {IS(20, 30, MET), BUT(FURTHER_SITE), BUT(UNPRICED_SITE)},
+                           {IS(50, 70, MET), .shortfall = 2}}},
+                         {"the only rival gives up a failure",
+                          1,
+                          {{IS(50, 30, MET), .shortfall = 2},
+                           {IS(20, 30, MET), BUT(FURTHER_SITE), BUT(UNPRICED_SITE)},
+                           {IS(20, 30, MET), BUT(GIVES_UP_FAILURE)}}}};
+
+    check(rows, sizeof(rows) / sizeof(*rows), true);
+}
+
+Test(choice_tables, no_design_with_an_objection_wins_by_its_price)
+{
+    for (int k = 0; k < HA_N_OBJECTIONS; k++) {
+        struct row row = {
+            "half the price", 0, {{HAS(50, 60)}, {HAS(50, 30)}, {HAS(50, 70)}}};
+
+        row.offer[1].has[k] = true;
+        check(&row, 1, false);
+    }
+}
+
+Test(choice_tables, only_some_objections_give_way_to_far_less_downtime)
+{
+    static const bool wins[HA_N_OBJECTIONS] = {[HA_UNPRICED_PROPOSAL] = true,
+                                               [HA_UNSURE_SAVING] = true,
+                                               [HA_ESTIMATED_PRICE] = true,
+                                               [HA_UNSOUND_QUORUM] = true};
+
+    for (int k = 0; k < HA_N_OBJECTIONS; k++) {
+        struct row row = {"half the downtime",
+                          wins[k] ? 1 : 0,
+                          {{HAS(50, 60)}, {HAS(25, 60)}, {HAS(50, 70)}}};
+
+        row.offer[1].has[k] = true;
+        check(&row, 1, false);
+    }
+}
+
+Test(choice_tables, a_known_price_does_not_replace_an_estimated_one)
+{
+    struct row row = {"another type",
+                      0,
+                      {{HAS(50, 60), BUT(ESTIMATED_PRICE)},
+                       {HAS(50, 30), BUT(UNSURE_SAVING)},
+                       {HAS(50, 20), BUT(UNSURE_SAVING), BUT(ESTIMATED_PRICE)}}};
+
+    check(&row, 1, false);
 }
