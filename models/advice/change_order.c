@@ -6,6 +6,8 @@
  */
 #include "models/advice/change_order.h"
 
+#include "models/advice/steps/step_migration.h"
+
 static const bool places_pods[HA_N_LINT_RULES] = {[HA_LINT_no_selector] = true,
                                                   [HA_LINT_wrong_selector] = true,
                                                   [HA_LINT_shared_zone] = true,
@@ -35,6 +37,9 @@ enum ha_change_rank ha_rank_change(const struct ha_design *now,
 {
     if (f != NULL && f->rule == &ha_lint_rules[HA_LINT_temporary_data]) {
         return HA_VOLUMES_FIRST;
+    }
+    if (f != NULL && ha_probe_protects_quorum(next, f)) {
+        return HA_PROBE_BEFORE_ROLLOUTS;
     }
     if (role == HA_QUOTA_RAISE) {
         return HA_QUOTA_BEFORE_PODS;

@@ -9,6 +9,9 @@
 enum ha_change_rank {
     /* Any other change restarts the pods, which loses their data without volumes. */
     HA_VOLUMES_FIRST,
+    /* Without a readiness probe, the rollout of any other change can lose the
+     * quorum. */
+    HA_PROBE_BEFORE_ROLLOUTS,
     HA_QUOTA_BEFORE_PODS, /* The API server refuses pods that exceed the quota. */
     /* A new pod's volume binds where the pod first runs, and no later rule moves it. */
     HA_PLACEMENT_BEFORE_GROWTH,

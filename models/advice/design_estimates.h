@@ -17,6 +17,7 @@
 #ifndef HA_DESIGN_ESTIMATES_H
 #define HA_DESIGN_ESTIMATES_H
 
+#include "models/advice/steps/added_sites.h"
 #include "models/advice/steps/path.h"
 #include "models/drills/region_losses.h"
 #include "models/variants/comparison.h"
@@ -341,15 +342,9 @@ bool ha_reads_worse(const struct ha_advice_row *row, const struct ha_advice_row 
  * quorum of fewer than three. More members may then be worth their price. */
 uint32_t ha_quorum_size(const struct ha_design *design);
 
-/* Returns true if `to` has more sites than `from`. A site is a zone outside a cloud. */
-bool ha_adds_site(const struct ha_design *from, const struct ha_design *to);
-
 /* Has `to` a smaller cluster than `from`, whose load is unknown? */
 bool ha_shrinks_blindly(const struct ha_advice_row *from,
                         const struct ha_advice_row *to);
-
-/* Returns true if `to` adds a site whose price is unknown. */
-bool ha_adds_unpriced_site(const struct ha_target *from, const struct ha_target *to);
 
 /* Says whether one design is worse or better than another. `more` is the first design's
  * downtime minus the second's. The designs differ only if the confidence interval of

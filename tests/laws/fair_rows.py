@@ -1,6 +1,6 @@
 #!/usr/bin/env -S python3 -B
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The laws of a fair comparison, for random questions about replicas, zones, nodes and stores.
+"""The laws of a fair comparison, for random questions about sizes, zones, stores and leases.
 
     fair_rows.py PROGRAM FIRST_SEED LAST_SEED [--again]
 
@@ -80,7 +80,10 @@ def random_question(rng):
     values = {"replicas": [1, 3, 5, 7], "zones": [1, 2, 3], "nodes": [3, 4, 5],
               "store": ["etcd.embedded", "etcd.deploy"]}[parameter]
     requirement = rng.choice([[], [], [], ["--slo", "99.9"], ["--survive", "zone"]])
-    return Question(given, parameter, rng.sample(values, 2), now[parameter], requirement)
+    values = rng.sample(values, 2)
+    if "store" in now and parameter == "replicas" and rng.random() < 0.3:
+        return Question(given, "lease", [15, 30], 60, requirement)
+    return Question(given, parameter, values, now[parameter], requirement)
 
 
 def nines(program, *words):

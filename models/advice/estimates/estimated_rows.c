@@ -6,7 +6,6 @@
 #include "models/text/estimate_text.h"
 #include "models/advice/estimates/estimates_internal.h"
 
-#include "models/design/fingerprint.h"
 #include "models/design/host.h"
 #include "models/lint/lint_nodes.h"
 
@@ -204,32 +203,6 @@ uint32_t ha_quorum_size(const struct ha_design *design)
         }
     }
     return size;
-}
-
-/* Do two control planes on their own machines name the same zones? Then a further zone
- * is that of a worker which has joined them, and the user has that site already. */
-static bool name_same_zones(const struct ha_design *a, const struct ha_design *b)
-{
-    static const char *const keys[] = {"zones", "etcd.zones", "witness"};
-    bool are_same = a->host.is_dedicated && b->host.is_dedicated;
-
-    for (size_t i = 0; are_same && i < sizeof(keys) / sizeof(*keys); i++) {
-        are_same = ha_fingerprint_tree(ha_yaml_at(a->values, keys[i])) ==
-                   ha_fingerprint_tree(ha_yaml_at(b->values, keys[i]));
-    }
-    return are_same;
-}
-
-bool ha_adds_site(const struct ha_design *from, const struct ha_design *to)
-{
-    return to->host.n_zones > from->host.n_zones && !name_same_zones(from, to) &&
-           !ha_host_provider(to)->has_cloud_controller;
-}
-
-bool ha_adds_unpriced_site(const struct ha_target *from, const struct ha_target *to)
-{
-    return ha_adds_site(&from->design, &to->design) &&
-           to->cost.sites <= from->cost.sites;
 }
 
 static int64_t cpu_of(const struct ha_host *host)

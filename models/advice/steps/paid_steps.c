@@ -7,6 +7,7 @@
  * reason to pay, so it counts as enough.
  */
 
+#include "models/advice/steps/added_sites.h"
 #include "models/advice/steps/path_internal.h"
 
 #define MOST_PAID 32
@@ -147,21 +148,31 @@ static struct basket fill_basket(struct ha_path *p)
     return b;
 }
 
-/* A second region is no remedy for the loss of a node or a zone. It stays in the basket
- * only if the other steps survive that loss. */
+/* Unless a requirement asks for a second region, it stays in the basket only for the
+ * SLO. Its site must then have a price. And it is no remedy for the loss of a node or a
+ * zone, so the other steps must survive that loss. */
 static void drop_region(struct ha_path *p, struct basket *b)
 {
     const struct ha_path_wishes *w = &p->wishes;
     struct basket rest = {.verdict = HA_SLO_MISSED};
+    const struct ha_step *region = NULL;
 
+    if (w->survive.loss == HA_SURVIVES_REGION || w->objectives.has_rto ||
+        w->objectives.has_rpo) {
+        return;
+    }
     for (uint32_t i = 0; i < b->n; i++) {
-        if (!ha_step_adds_region(b->step[i])) {
+        if (ha_step_adds_region(b->step[i])) {
+            region = b->step[i];
+        } else {
             rest.step[rest.n++] = b->step[i];
         }
     }
-    if (rest.n < b->n && w->has_survive && w->survive.loss < HA_SURVIVES_REGION &&
-        !w->objectives.has_rto && !w->objectives.has_rpo &&
-        !is_enough(p, &rest, UINT32_MAX, false)) {
+    if (region == NULL) {
+        return;
+    }
+    if (ha_adds_unpriced_site(p->here->variant.target, region->to->variant.target) ||
+        (w->has_survive && !is_enough(p, &rest, UINT32_MAX, false))) {
         *b = rest;
     }
 }

@@ -140,12 +140,14 @@ static bool changes_more_than_downtime(struct ha_waypoint *from, struct ha_waypo
 
 /* Without a probe, a rollout restarts the next member before the last one is back. That
  * loses the quorum often, but so briefly that the downtime may not show it. */
-static bool protects_quorum(const struct ha_design *design,
-                            const struct ha_lint_finding *f)
+bool ha_probe_protects_quorum(const struct ha_design *design,
+                              const struct ha_lint_finding *f)
 {
-    const struct ha_workload *w = design->workload[f->workload];
-
-    return f->rule == &ha_lint_rules[HA_LINT_no_probe] && ha_workload_votes(design, w);
+    if (f->rule != &ha_lint_rules[HA_LINT_no_probe] ||
+        f->workload >= design->n_workloads) {
+        return false;
+    }
+    return ha_workload_votes(design, design->workload[f->workload]);
 }
 
 /* The fix is measured together with the other free fixes, because two may gain only
@@ -161,7 +163,7 @@ bool ha_fix_is_minor(struct ha_path *path, struct ha_waypoint *at,
     if (!migrates && !(is_risky(path, path->start, fix) && is_risky(path, at, fix))) {
         return false;
     }
-    if (protects_quorum(at->lint.design, fix->finding)) {
+    if (ha_probe_protects_quorum(at->lint.design, fix->finding)) {
         return false;
     }
     if (is_known_minor(path, at, fix)) {

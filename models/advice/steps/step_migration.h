@@ -26,4 +26,8 @@ struct ha_harm ha_path_unwanted(const struct ha_path *path);
 void ha_step_list_migrations(struct ha_words *list, struct sim_arena *arena,
                              const struct ha_path *path, const struct ha_step *step);
 
+/* Returns true if the finding is that a quorum's members have no readiness probe. */
+bool ha_probe_protects_quorum(const struct ha_design *design,
+                              const struct ha_lint_finding *f);
+
 #endif

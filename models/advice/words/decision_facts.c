@@ -394,12 +394,15 @@ struct ha_notes ha_shown_notes(struct sim_arena *arena, const struct ha_decision
         }
     }
     struct ha_notes shown = {notes.n, all};
-    const struct ha_notes then = d->summary->recommended->row->finding.target->notes;
 
-    /* The recommended design may rest on an assumption that the current one lacks. */
-    for (uint32_t i = 0; i < then.n; i++) {
-        if (then.note[i].tag.bears_on_pass && !ha_notes_have(notes, &then.note[i])) {
-            ha_notes_put(&shown, arena, then.note[i]);
+    /* Another row's pass may rest on an assumption that the current design lacks. */
+    for (uint32_t k = 0; k < d->summary->n; k++) {
+        const struct ha_notes own = d->summary->row[k].row->finding.target->notes;
+
+        for (uint32_t i = 0; i < own.n; i++) {
+            if (own.note[i].tag.bears_on_pass && !ha_notes_have(notes, &own.note[i])) {
+                ha_notes_put(&shown, arena, own.note[i]);
+            }
         }
     }
     const struct ha_design *next =

@@ -135,6 +135,15 @@ slide_says() {
     is '.advice | .design == "3 nodes" and .verdict == "missed"'
     is '.advice.summary.rows[-1] | .design == "3 nodes in 3 zones" and .verdict == "met"'
     grep '^Option .*3 nodes in 3 zones.*meet the SLO' <<<"$out"
+    says "virtual IP works in every zone"
+}
+
+@test "outside a cloud, a second region is such a site too" {
+    question=(compare configs/applications/web.yaml --catalog on-prem --regions one,active "${rough[@]}")
+    ask "${question[@]}" --slo 99.99
+    is '.advice.design == "one"'
+    says "+ site"
+    answers 0 '.advice.design == "active"' "${question[@]}" --survive region
 }
 
 @test "a recommendation of further sites states their round-trip time" {

@@ -6,7 +6,7 @@
 
 #define NO_RULE (-1)
 
-/* The current design has 3 pods on 6 nodes in 2 zones. */
+/* The current design has a quorum of 3 pods on 6 nodes in 2 zones. */
 static const struct {
     const char *what;
     enum ha_change_role role;
@@ -29,7 +29,8 @@ static const struct {
      HA_MAJOR_CHANGE},
     {"a spread alone", HA_MAJOR_FIX, HA_LINT_shared_zone, 3, 6, 2, false,
      HA_MAJOR_CHANGE},
-    {"a probe", HA_MAJOR_FIX, HA_LINT_no_probe, 5, 6, 2, false, HA_MAJOR_CHANGE},
+    {"a probe", HA_MINOR_FIX, HA_LINT_no_probe, 5, 6, 2, false,
+     HA_PROBE_BEFORE_ROLLOUTS},
     {"more machines", HA_DESIGN_SWITCH, NO_RULE, 3, 7, 2, true, HA_MAJOR_CHANGE},
     {"fewer machines", HA_DESIGN_SWITCH, NO_RULE, 3, 5, 2, true, HA_REMOVAL_LAST},
     {"their address", HA_MAJOR_FIX, HA_LINT_fixed_address, 3, 5, 2, true,
@@ -44,7 +45,11 @@ Test(change_ranks, each_change_waits_for_what_it_needs)
     static struct ha_design now = {.n_workloads = 1,
                                    .workload = {&pods_now},
                                    .host = {.n_nodes = 6, .n_zones = 2}};
-    static struct ha_design next = {.n_workloads = 1, .workload = {&pods_next}};
+    static struct ha_design next = {
+        .n_workloads = 1,
+        .workload = {&pods_next},
+        .n_programs = 1,
+        .program = {{.workload = &pods_next, .behaviour = "quorum"}}};
 
     for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
         const bool has_rule = rows[i].rule != NO_RULE;

@@ -80,6 +80,30 @@ Test(alike_rows, equal_sizes_share_a_cell_that_both_intervals_allow)
     expect_cells(20, 300, "20 yr", "300 yr");
 }
 
+Test(alike_rows, a_larger_size_keeps_its_bound_when_it_takes_the_figure_of_a_smaller)
+{
+    static struct ha_target target[2];
+    const char *file = "tests/data/comparisons/etcd.yaml";
+    struct ha_table_row table[] = {{.row = &row[0]}, {.row = &row[1]}};
+    struct sim_err err;
+
+    for (uint32_t i = 0; i < 2; i++) {
+        const struct ha_design_request request = {
+            .n_files = 1, .file = &file, .replicas = i == 0 ? 3 : 5};
+
+        cr_assert_eq(ha_target_load(&request, &target[i], &err), 0);
+        set_row(i, 100, 3, HA_SLO_MET);
+        row[i].finding.target = &target[i];
+    }
+    row[0].losses.per_year = (struct sim_estimate){0.01, 0.007, 0.014, true};
+    row[1].losses.per_year = (struct sim_estimate){0.002, 0.0001, 0.03, true};
+    ha_summary_add_quorum_figures(&(struct ha_summary){.n = 2, .row = table});
+    cr_expect_str_eq(ha_quorum_cell(&table[0]).s, "100 yr");
+    cr_expect_str_eq(ha_quorum_cell(&table[1]).s, "over 100 yr");
+    ha_target_release(&target[0]);
+    ha_target_release(&target[1]);
+}
+
 Test(alike_rows, no_step_prints_a_gain_beside_the_rows)
 {
     struct sim_arena arena;
