@@ -42,14 +42,13 @@ Test(change_ranks, each_change_waits_for_what_it_needs)
 {
     static struct ha_workload pods_now = {.replicas = 3};
     static struct ha_workload pods_next;
+    static const struct ha_program store = {.workload = &pods_next,
+                                            .behaviour = "quorum"};
     static struct ha_design now = {.n_workloads = 1,
                                    .workload = {&pods_now},
                                    .host = {.n_nodes = 6, .n_zones = 2}};
     static struct ha_design next = {
-        .n_workloads = 1,
-        .workload = {&pods_next},
-        .n_programs = 1,
-        .program = {{.workload = &pods_next, .behaviour = "quorum"}}};
+        .n_workloads = 1, .workload = {&pods_next}, .n_programs = 1, .program = &store};
 
     for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
         const bool has_rule = rows[i].rule != NO_RULE;
