@@ -58,6 +58,14 @@ bool ha_volumes_hold_pods(const struct ha_design *design, const struct ha_worklo
             (!on_nodes && ha_storage_is_zonal(class->provisioner)));
 }
 
+bool ha_volumes_surely_hold(const struct ha_design *design, const struct ha_workload *w,
+                            bool on_nodes)
+{
+    return ha_volumes_hold_pods(design, w, on_nodes) &&
+           ha_host_class(&design->host, w->storage_class)->provisioner !=
+               HA_STORAGE_SITE_RBD;
+}
+
 /* ---- volumes in the input ---- */
 
 static bool is_on_node(const struct search *s, const struct ha_bound_volume *v)

@@ -32,6 +32,11 @@ struct ha_misplaced ha_misplaced_by_template(struct sim_arena *arena,
 bool ha_volumes_hold_pods(const struct ha_design *design, const struct ha_workload *w,
                           bool on_nodes);
 
+/* The same, but false if that is only assumed. A rule that keeps the pods apart is then
+ * still needed. */
+bool ha_volumes_surely_hold(const struct ha_design *design, const struct ha_workload *w,
+                            bool on_nodes);
+
 /* The rest of a setting behind a path (may be NULL) and its dot: "b=1" or "[0]=1" or
  * "=1". NULL if the setting is about another path. */
 const char *ha_setting_below(const char *setting, const char *path);

@@ -201,9 +201,9 @@ static bool may_lose_domain(const struct ha_lint_pods *pods, const char *key)
         return false;
     }
     if (is_zone(key)) {
-        return seats.n_even < 2 * n && !ha_volumes_hold_pods(lint->design, w, false);
+        return seats.n_even < 2 * n && !ha_volumes_surely_hold(lint->design, w, false);
     }
-    return !ha_volumes_hold_pods(lint->design, w, seats.n_most > 1);
+    return !ha_volumes_surely_hold(lint->design, w, seats.n_most > 1);
 }
 
 uint32_t ha_lint_min_domains(const struct ha_lint_pods *pods, const char *key)

@@ -50,7 +50,7 @@ static bool gathers(const struct ha_lint_pods *pods, struct ha_seats seats)
            ha_lint_needs_nodes_for_drain(pods) && w->most_replicas <= w->replicas &&
            seats.n_nodes_now >= w->replicas && seats.n_even < 2 * seats.n_zones &&
            !ha_lint_assumes_nodes(pods->lint) &&
-           !ha_volumes_hold_pods(pods->lint->design, w, false);
+           !ha_volumes_surely_hold(pods->lint->design, w, false);
 }
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
