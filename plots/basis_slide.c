@@ -9,7 +9,7 @@
 #include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
 #include "models/advice/words/slide_words.h"
-#include "models/capacity/capacity_decision.h"
+#include "models/capacity/words/capacity_summary.h"
 #include "models/design/releases.h"
 #include "models/text/version.h"
 #include "plots/changes_slide.h"

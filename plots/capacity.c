@@ -30,6 +30,7 @@ struct label {
 };
 
 struct drawing {
+    const struct ha_capacity_summary *summary;
     const struct ha_capacity_decision *decision;
     struct plot_chart *chart;
     const struct ha_growth *g; /* NULL: the chart is a table */
@@ -83,7 +84,7 @@ static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
             : c->needed[d->g->aim];
 
     if (d->has_pools && size.n > 0) {
-        size.n = ha_node_set_of(c->pools, size.pool, HA_BIT_OF(s.index)).n_nodes;
+        size.n = ha_pools_total(c->pools, size.pool, HA_BIT_OF(s.index)).n_nodes;
         size.usd_month = 0;
         /* Without tenants, only a stranded pool can be at fault. */
         size.is_tolerant |= c->today.n_wanted == 0 && !size.pool[s.index].is_stranded;
@@ -163,7 +164,7 @@ static void put_pool_lines(struct drawing *d)
     for (uint32_t k = 0; k < 2 * n && d->n_lines < (k == n ? 1 : MOST_POOLS); k++) {
         const uint32_t i = k < n ? k : k - n;
         const uint32_t today =
-            ha_node_set_of(last->pools, last->use, HA_BIT_OF(i)).n_nodes;
+            ha_pools_total(last->pools, last->use, HA_BIT_OF(i)).n_nodes;
         const struct series s = {ha_pool_group_name(&d->arena, last->pools, i),
                                  d->g->point, plot_line_color(d->n_lines), i, today};
 
@@ -188,8 +189,8 @@ static void put_lines(struct drawing *d)
     if (all->n == 1) {
         const char *aim = ha_reserve_name(&d->arena, today, g->aim);
 
-        put_line(d, (struct series){all->starred != NULL ? "needed" : aim, g->point,
-                                    .color = CHART_GOOD});
+        put_line(d, (struct series){d->summary->starred != NULL ? "needed" : aim,
+                                    g->point, .color = CHART_GOOD});
     }
     for (uint32_t i = 0; all->n > 1 && i < all->n; i++) {
         /* The first colour is that of a recommendation. */
@@ -215,12 +216,11 @@ static void put_lines(struct drawing *d)
 
 static bool has_star(const struct drawing *d)
 {
-    const struct ha_capacity_decision *all = d->decision;
-    bool has = d->g != NULL && all->starred != NULL &&
-               !ha_capacity_advised(all->starred->c)->is_tolerant;
+    bool has = d->g != NULL && d->summary->starred != NULL &&
+               !ha_capacity_advised(d->summary->starred->c)->is_tolerant;
 
-    for (uint32_t i = 0; i < all->figures->n_sets; i++) {
-        has |= plot_set_has_star(all, &all->figures->set[i]);
+    for (uint32_t i = 0; i < d->summary->figures->n_sets; i++) {
+        has |= plot_set_has_star(d->summary, &d->summary->figures->set[i]);
     }
     return has;
 }
@@ -229,8 +229,8 @@ static bool has_star(const struct drawing *d)
 static void put_words(struct drawing *d)
 {
     if (d->chart->shape == PLOT_SLIDE) {
-        const char *title = d->decision->title;
-        const char *reason = d->decision->subtitle;
+        const char *title = d->summary->title;
+        const char *reason = d->summary->subtitle;
         const char *star = has_star(d) ? HA_STAR_NOTE : "";
         const uint32_t n =
             plot_title_words(d->chart, title, reason) + plot_count_words(star);
@@ -365,11 +365,12 @@ static void put_growth(struct drawing *d)
     put_axes(d);
 }
 
-bool plot_capacity_fill(const void *decision, struct plot_chart *chart)
+bool plot_capacity_fill(const void *subject, struct plot_chart *chart)
 {
-    const struct ha_capacity_decision *all = decision;
+    const struct ha_capacity_summary *summary = subject;
+    const struct ha_capacity_decision *all = summary->decision;
     const struct ha_growth *around = all->focus->variant->growth;
-    struct drawing d = {all, chart,
+    struct drawing d = {summary, all, chart,
                         .has_pools = all->n == 1 && all->row->c->pools->n > 1};
     bool has_count = all->n == 1 && all->row->c->needed->n > 0;
 
@@ -392,7 +393,7 @@ bool plot_capacity_fill(const void *decision, struct plot_chart *chart)
     if (d.g != NULL) {
         put_growth(&d);
     } else {
-        plot_node_sets(all, chart);
+        plot_node_sets(summary, chart);
     }
     chart->has_finding = true;
     sim_arena_clear(&d.arena);

@@ -5,7 +5,7 @@
 
 #include "plots/layout.h"
 
-/* Lays out the chart for a struct ha_capacity_decision. */
-bool plot_capacity_fill(const void *decision, struct plot_chart *chart);
+/* Lays out the chart for a struct ha_capacity_summary. */
+bool plot_capacity_fill(const void *subject, struct plot_chart *chart);
 
 #endif

@@ -8,7 +8,7 @@
 
 #include <math.h>
 
-#include "models/capacity/capacity_decision.h"
+#include "models/capacity/words/capacity_summary.h"
 #include "plots/slide_table.h"
 
 #define BARS_X   330 /* where the bars begin */
@@ -40,10 +40,11 @@ static struct ha_name amount_words(const struct ha_pool_headroom *h, double amou
     return plot_words(shown == 1 ? "%.1f" : "%.10g", shown); /* Its unit is a plural. */
 }
 
-static void put_words(const struct ha_capacity_decision *d, struct sim_arena *arena,
-                      struct plot_chart *chart)
+static void put_words(const struct ha_capacity_summary *summary,
+                      struct sim_arena *arena, struct plot_chart *chart)
 {
-    const struct ha_pool_headroom *h = &d->figures->headroom;
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_pool_headroom *h = &summary->figures->headroom;
     const struct ha_capacity *c = d->deciding;
     const double margin_frac =
         h->resource <= HA_SCHED_OF_MEMORY ? c->today.margin_frac : 0;
@@ -129,10 +130,11 @@ static void put_state(struct plot_chart *chart, const struct ha_pool_headroom *h
             s->left < h->requested ? CHART_BAD : CHART_GOOD);
 }
 
-bool plot_headroom_fill(const void *decision, struct plot_chart *chart)
+bool plot_headroom_fill(const void *subject, struct plot_chart *chart)
 {
-    const struct ha_capacity_decision *d = decision;
-    const struct ha_pool_headroom *h = &d->figures->headroom;
+    const struct ha_capacity_summary *summary = subject;
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_pool_headroom *h = &summary->figures->headroom;
     const double height_px = h->n_states * (2.0 * PITCH_PX + GROUP_PX) - GROUP_PX;
     struct sim_arena arena;
 
@@ -140,7 +142,7 @@ bool plot_headroom_fill(const void *decision, struct plot_chart *chart)
         return false;
     }
     sim_arena_init(&arena);
-    put_words(d, &arena, chart);
+    put_words(summary, &arena, chart);
     plot_table_begin(chart);
     chart->top += ABOVE_PX + fmax(plot_room_px(chart, ABOVE_PX) - height_px, 0) / 2;
 

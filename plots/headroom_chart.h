@@ -6,8 +6,8 @@
 
 #include "plots/layout.h"
 
-/* Lays out the slide for a struct ha_capacity_decision. Returns false if the decision
+/* Lays out the slide for a struct ha_capacity_summary. Returns false if the decision
  * has no sums that show its verdict. */
-bool plot_headroom_fill(const void *decision, struct plot_chart *chart);
+bool plot_headroom_fill(const void *subject, struct plot_chart *chart);
 
 #endif

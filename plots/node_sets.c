@@ -22,7 +22,7 @@ enum column { OUTCOME, NODES, FULLNESS, COST, TOTAL, N_COLUMNS };
 
 struct table {
     struct plot_chart *chart;
-    const struct ha_capacity_decision *d;
+    const struct ha_capacity_summary *summary;
     double row_px, blocks_x, node_px;
     double x[N_COLUMNS]; /* the right edges */
 };
@@ -42,16 +42,18 @@ static struct plot_cell name_cell(const struct table *t, const struct ha_node_se
         {"assumed", "assumed: too few", NULL, "recommended"}};
     static const unsigned colors[] = {CHART_QUIET, CHART_BAD_INK, CHART_QUIET,
                                       CHART_GOOD};
-    struct plot_cell cell = {font_of(t, s, PLOT_LEFT),
-                             .note = notes[t->d->focus->c->today.is_assumed][s->role],
-                             .note_color = colors[s->role]};
+    struct plot_cell cell = {
+        font_of(t, s, PLOT_LEFT),
+        .note = notes[t->summary->decision->focus->c->today.is_assumed][s->role],
+        .note_color = colors[s->role]};
     const uint32_t n_lines = (uint32_t)(t->row_px / plot_line_px(cell.font));
     struct ha_name name = plot_words("%s", s->name);
 
     if (s->alternative == NULL && s->size != NULL &&
-        (s->role == HA_SET_OTHER || s->size == t->d->saving)) {
+        (s->role == HA_SET_OTHER || s->size == t->summary->decision->saving)) {
         /* Such a set follows another of its pool, which a saving may leave as it is. */
-        const bool saves = s->size == t->d->saving && s->n_nodes < s[-1].n_nodes;
+        const bool saves = s->size == t->summary->decision->saving &&
+                           s->sum.n_nodes < s[-1].sum.n_nodes;
 
         cell.note = saves ? "possible saving" : "computed size";
     }
@@ -70,22 +72,25 @@ static struct plot_cell name_cell(const struct table *t, const struct ha_node_se
 static const char *heading_of(const struct table *t, enum column k)
 {
     const char *heading[] = {
-        t->d->table.outcome.heading, "Nodes", t->d->table.fullness_heading,
+        t->summary->table.outcome.heading, "Nodes", t->summary->table.fullness_heading,
         t->chart->shape == PLOT_PHONE ? "Cost/mo" : "Cost a month",
-        t->d->table.row->alternative != NULL && t->d->subject != NULL ? "Whole cluster"
-                                                                      : NULL};
+        t->summary->table.row->alternative != NULL && t->summary->subject != NULL
+            ? "Whole cluster"
+            : NULL};
 
     return t->chart->shape == PLOT_SLIDE || k == NODES || k == COST ? heading[k] : NULL;
 }
 
-bool plot_set_has_star(const struct ha_capacity_decision *d,
+bool plot_set_has_star(const struct ha_capacity_summary *summary,
                        const struct ha_node_set *s)
 {
+    const struct ha_capacity_decision *d = summary->decision;
+
     /* A pool that is enough keeps its nodes in the order. */
     const struct ha_nodes_needed *size =
         s->size != NULL ? s->size : &d->focus->c->order;
 
-    return d->starred != NULL && s->role != HA_SET_TOO_FEW && size->n > 0 &&
+    return summary->starred != NULL && s->role != HA_SET_TOO_FEW && size->n > 0 &&
            !size->is_tolerant;
 }
 
@@ -96,29 +101,33 @@ static struct ha_name cell_text(const struct table *t, const struct ha_node_set 
         return (struct ha_name){""};
     }
     if (k == OUTCOME) {
-        return plot_words("%s", t->d->table.outcome.cell[s->alternative - t->d->row]);
+        return plot_words(
+            "%s",
+            t->summary->table.outcome.cell[s->alternative - t->summary->decision->row]);
     }
     if (s->size != NULL && s->size->n == 0) {
         return plot_words("%s", k == NODES ? ha_no_count_cell(s->size) : "");
     }
     if (k == NODES) {
-        return plot_words("%u%s", s->n_nodes, plot_set_has_star(t->d, s) ? "*" : "");
+        return plot_words("%u%s", s->sum.n_nodes,
+                          plot_set_has_star(t->summary, s) ? "*" : "");
     }
     if (k == FULLNESS) {
         return plot_words("%s", s->fullness);
     }
     const double guessed =
-        k == COST ? s->guessed_usd_month : s->total_guessed_usd_month;
+        k == COST ? s->sum.guessed_usd_month : s->sum.total_guessed_usd_month;
 
-    return plot_words("%s%s", ha_money(k == COST ? s->usd_month : s->total_usd_month).s,
+    return plot_words("%s%s",
+                      ha_money(k == COST ? s->sum.usd_month : s->sum.total_usd_month).s,
                       guessed > 0 ? " (est.)" : "");
 }
 
 /* Returns the type that stands below a pool's count, or NULL. */
 static const char *type_of(const struct table *t, const struct ha_node_set *s)
 {
-    return t->d->n == 1 && t->chart->shape == PLOT_SLIDE && s->type != NULL &&
-                   *s->type != '\0'
+    return t->summary->decision->n == 1 && t->chart->shape == PLOT_SLIDE &&
+                   s->type != NULL && *s->type != '\0'
                ? s->type
                : NULL;
 }
@@ -127,7 +136,7 @@ static const char *type_of(const struct table *t, const struct ha_node_set *s)
  * left. If their heading does not fit there, the table has no blocks. */
 static void lay_out(struct table *t)
 {
-    const struct ha_capacity_figures *f = t->d->figures;
+    const struct ha_capacity_figures *f = t->summary->figures;
     struct plot_chart *chart = t->chart;
     const struct plot_font bold = {chart->text_px, .is_bold = true};
     double x = chart->width - chart->margin - PLOT_PAD_PX;
@@ -160,7 +169,7 @@ static void lay_out(struct table *t)
         t->blocks_x = fmax(t->blocks_x, plot_cell_px(chart, &name) + 2 * chart->margin);
     }
     for (const struct ha_node_set *s = f->set; s < f->set + f->n_sets; s++) {
-        t->node_px = fmin(t->node_px, (x - t->blocks_x) / fmax(s->n_nodes, 1));
+        t->node_px = fmin(t->node_px, (x - t->blocks_x) / fmax(s->sum.n_nodes, 1));
     }
     if (x - t->blocks_x < plot_text_px("by zone", bold)) {
         t->node_px = 0;
@@ -182,8 +191,8 @@ static void put_row(const struct table *t, const struct ha_node_set *s)
 
     plot_cell_put(chart, chart->margin + PLOT_PAD_PX, y, &name);
     for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
-        const struct ha_name count = plot_words("%u", s->n_in_zone[z]);
-        const double share_px = s->n_in_zone[z] * t->node_px;
+        const struct ha_name count = plot_words("%u", s->sum.n_in_zone[z]);
+        const double share_px = s->sum.n_in_zone[z] * t->node_px;
         const double width_px = fmax(share_px - GAP_PX, share_px / 2);
 
         if (share_px > 0) {
@@ -205,12 +214,12 @@ static void put_row(const struct table *t, const struct ha_node_set *s)
     }
 }
 
-void plot_node_sets(const struct ha_capacity_decision *d, struct plot_chart *chart)
+void plot_node_sets(const struct ha_capacity_summary *summary, struct plot_chart *chart)
 {
-    const struct ha_capacity_figures *f = d->figures;
+    const struct ha_capacity_figures *f = summary->figures;
     const bool is_slide = chart->shape == PLOT_SLIDE;
     const double line_px = plot_line_px((struct plot_font){.size = chart->text_px});
-    struct table t = {chart, d, .node_px = INFINITY};
+    struct table t = {chart, summary, .node_px = INFINITY};
 
     plot_table_begin(chart);
     chart->top += 2.4 * line_px;

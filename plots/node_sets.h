@@ -3,14 +3,15 @@
 #ifndef PLOT_NODE_SETS_H
 #define PLOT_NODE_SETS_H
 
-#include "models/capacity/capacity_decision.h"
+#include "models/capacity/words/capacity_summary.h"
 #include "plots/layout.h"
 
 /* Lays out a table of the decision's sets of nodes, below the chart's title. */
-void plot_node_sets(const struct ha_capacity_decision *d, struct plot_chart *chart);
+void plot_node_sets(const struct ha_capacity_summary *summary,
+                    struct plot_chart *chart);
 
 /* Does the set's count have a "*"? It has none that the decision does not explain. */
-bool plot_set_has_star(const struct ha_capacity_decision *d,
+bool plot_set_has_star(const struct ha_capacity_summary *summary,
                        const struct ha_node_set *s);
 
 #endif

@@ -351,7 +351,8 @@ int cli_capacity_decide(struct cli_capacity *q, struct sim_err *err)
         all.is_growing = false;
     }
     if (rc == 0 && all.variant->n > 0) {
-        q->answer.decision = ha_capacity_decide(q->arena, all);
+        q->answer.summary =
+            ha_capacity_summarize(q->arena, ha_capacity_decide(q->arena, all));
     }
     return rc;
 }

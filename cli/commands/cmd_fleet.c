@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* nines fleet: how many nodes a host cluster needs. Each size of the fleet is studied
- * on its own (capacity/fleet_study.c), for each combination of --vary. */
+ * on its own (capacity/search/fleet_study.c), for each combination of --vary. */
 #include <string.h>
 
 #include "cli/commands/capacity_question.h"
@@ -246,9 +246,9 @@ static int load_and_study(struct asked *a)
         code = cli_fail(&err);
     } else if (cli_is_stopped()) {
         code = CLI_EXIT_INTERRUPTED;
-    } else if (!q.answer.decision->passes) {
+    } else if (q.answer.summary->decision->verdict.miss != HA_MISSES_NOTHING) {
         code = CLI_EXIT_NO;
-    } else if (q.answer.decision->is_undecided) {
+    } else if (q.answer.summary->decision->verdict.doubt != HA_DOUBTS_NOTHING) {
         code = CLI_EXIT_UNKNOWN;
     }
     cli_capacity_release(&q);

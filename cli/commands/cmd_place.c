@@ -14,7 +14,7 @@
 #include "cli/console/options.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/place_view.h"
-#include "models/capacity/capacity_drills.h"
+#include "models/capacity/search/capacity_drills.h"
 #include "models/drills/outside_losses.h"
 #include "models/fleet/fleet_load.h"
 

@@ -108,7 +108,7 @@ static int decide_nodes(struct cli_capacity *q, struct cli_report_answer *report
     if (rc != 0 || cli_is_stopped()) {
         return rc;
     }
-    report->nodes = q->answer.decision;
+    report->nodes = q->answer.summary;
     if (report->fleet_flags == NULL && q->target->design.host.n_tenants < 2) {
         return 0;
     }
@@ -380,8 +380,10 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
 
         /* The nodes are pages of the deck only if they are the question. */
         report->deck.n_pages = has_lead ? report->deck.n_pages : 0;
-        rc = cli_draw_charts(decision, has_lead ? report->nodes : NULL, &report->deck,
-                             talk, err);
+        rc = cli_draw_charts(decision,
+                             has_lead && report->nodes != NULL ? report->nodes->decision
+                                                               : NULL,
+                             &report->deck, talk, err);
     }
     ha_avoidable_outage_release(&outage->found);
     cli_capacity_release(&nodes);

@@ -13,7 +13,7 @@
 #include "cli/console/signals.h"
 #include "cli/views/fleet_view.h"
 #include "models/advice/words/decision_words.h"
-#include "models/capacity/capacity_words.h"
+#include "models/capacity/words/capacity_words.h"
 #include "plots/capacity.h"
 #include "plots/changes_slide.h"
 #include "plots/fleet_chart.h"
@@ -22,11 +22,11 @@
 
 /* Replaces the rows by the schedule. */
 static void set_schedule(struct plot_changes *changes, struct sim_arena *arena,
-                         const struct ha_capacity_decision *d)
+                         const struct ha_capacity_summary *summary)
 {
-    const struct ha_capacity_table *t = &d->periods;
+    const struct ha_capacity_table *t = &summary->periods;
 
-    *changes = (struct plot_changes){ha_capital(arena, d->periods_title),
+    *changes = (struct plot_changes){ha_capital(arena, summary->periods_title),
                                      .heading = {ha_capital(arena, t->heading)}};
     changes->subtitle = t->has_star ? HA_STAR_NOTE : NULL;
     changes->n = t->n_rows;
@@ -42,23 +42,26 @@ static void set_schedule(struct plot_changes *changes, struct sim_arena *arena,
 
 /* Draws the slide `changes`: the steps of the first order, and then the schedule if
  * there are more orders. The head's sentences stand on the first slide instead. */
-static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *arena,
-                        struct plot_deck *deck, struct sim_err *err)
+static int draw_changes(const struct ha_capacity_summary *summary,
+                        struct sim_arena *arena, struct plot_deck *deck,
+                        struct sim_err *err)
 {
     struct plot_changes changes = {
-        d->steps.n > 0 ? ha_capital(arena, d->steps_title) : NULL, .is_numbered = true,
-        .heading = {"Change"}, .is_backup = !d->has_changes};
+        summary->steps.n > 0 ? ha_capital(arena, summary->steps_title) : NULL,
+        .is_numbered = true, .heading = {"Change"}, .is_backup = !summary->has_changes};
     int rc = 0;
 
-    for (uint32_t i = 0; i < d->steps.n; i++) {
-        plot_changes_add(&changes, (struct plot_change){
-                                       .cell = {ha_capital(arena, d->steps.step[i])}});
+    for (uint32_t i = 0; i < summary->steps.n; i++) {
+        plot_changes_add(
+            &changes,
+            (struct plot_change){.cell = {ha_capital(arena, summary->steps.step[i])}});
     }
-    if (d->periods_title != NULL) {
-        rc = d->steps.n > 1 ? plot_changes_draw(&changes, deck, err) : 0;
-        set_schedule(&changes, arena, d);
+    if (summary->periods_title != NULL) {
+        rc = summary->steps.n > 1 ? plot_changes_draw(&changes, deck, err) : 0;
+        set_schedule(&changes, arena, summary);
     }
-    for (const struct ha_capacity_line *l = d->line; l < d->line + d->n_lines; l++) {
+    for (const struct ha_capacity_line *l = summary->line;
+         l < summary->line + summary->n_lines; l++) {
         if (l->label != HA_IN_HEAD) {
             plot_changes_add(&changes, (struct plot_change){ha_label_text(l->label),
                                                             .cell = {l->plain}});
@@ -71,7 +74,8 @@ static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *
 int cli_draw_nodes(const struct cli_fleet_answer *answer, bool is_last,
                    const char *caveat, struct plot_deck *deck, struct sim_err *err)
 {
-    const struct ha_capacity_decision *d = answer->decision;
+    const struct ha_capacity_summary *summary = answer->summary;
+    const struct ha_capacity_decision *d = summary->decision;
     struct ha_capacity_request deciding =
         ha_capacity_scaled(&d->focus->variant->request, d->deciding->n_tenants);
     struct plot_chart capacity = {.name = "capacity", .remark = caveat};
@@ -96,15 +100,17 @@ int cli_draw_nodes(const struct cli_fleet_answer *answer, bool is_last,
         ha_kept_free_words(&fleet.arena, placed.reserves.standing.margin_frac);
     placed.caveat = ha_control_loss_words(&fleet.arena, &placed.reserves.standing);
     capacity.subject = ha_capacity_subject(&fleet.arena, d);
-    for (const struct ha_capacity_line *l = d->line; l < d->line + d->n_lines; l++) {
+    for (const struct ha_capacity_line *l = summary->line;
+         l < summary->line + summary->n_lines; l++) {
         if (l->label == HA_IN_HEAD) {
             capacity.remark = ha_join(&fleet.arena, capacity.remark, l->plain);
         }
     }
     cli_signals_hold();
-    rc = plot_slide_draw(&capacity, plot_capacity_fill, d, deck, err);
-    rc = rc == 0 ? plot_slide_draw(&headroom, plot_headroom_fill, d, deck, err) : rc;
-    rc = rc == 0 ? draw_changes(d, &fleet.arena, deck, err) : rc;
+    rc = plot_slide_draw(&capacity, plot_capacity_fill, summary, deck, err);
+    rc = rc == 0 ? plot_slide_draw(&headroom, plot_headroom_fill, summary, deck, err)
+                 : rc;
+    rc = rc == 0 ? draw_changes(summary, &fleet.arena, deck, err) : rc;
     rc = rc == 0 && is_last ? plot_basis_draw(NULL, d, cli_question(), deck, err) : rc;
     if (rc == 0 && !d->is_new) {
         rc = plot_slide_draw(&pods, plot_fleet_fill, &placed, deck, err);

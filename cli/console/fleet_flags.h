@@ -10,7 +10,7 @@
 #define CLI_FLEET_FLAGS_H
 
 #include "cli/console/options.h"
-#include "models/capacity/fleet_study.h"
+#include "models/capacity/search/fleet_study.h"
 
 #define CLI_MOST_FLEET_SIZES 16
 

@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <math.h>
 
-#include "models/capacity/assumed_sizes.h"
+#include "models/capacity/pools/assumed_sizes.h"
 
 const char *const cli_resource_name[HA_SCHED_N_RESOURCES] = {
     [HA_SCHED_OF_CPU] = "cpu",
@@ -118,7 +118,7 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
                           const struct ha_reserves *r)
 {
     const char *size =
-        ha_assumed_size(&doc->arena, f->kind[0].tenant.design, HA_SIZE_MACHINE).words;
+        ha_assumed_size_words(&doc->arena, f->kind[0].tenant.design, HA_SIZE_MACHINE);
 
     cli_add_capacity_words(doc, ha_standing_words(&doc->arena, &r->standing));
     if (size != NULL) {
@@ -264,15 +264,15 @@ static json_t *sets_json(const struct ha_capacity_figures *f)
         json_t *zones = json_array();
 
         for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
-            if (s->n_in_zone[z] > 0) {
-                cli_json_push(zones, json_integer(s->n_in_zone[z]));
+            if (s->sum.n_in_zone[z] > 0) {
+                cli_json_push(zones, json_integer(s->sum.n_in_zone[z]));
             }
         }
         cli_json_push(out, json_pack("{s:o, s:s, s:i, s:o, s:f, s:s}", "name",
                                      cli_json_text(s->name), "role", roles[s->role],
-                                     "nodes", (int)s->n_nodes, "nodes_by_zone", zones,
-                                     "usd_per_month", s->usd_month, "fullness",
-                                     s->fullness));
+                                     "nodes", (int)s->sum.n_nodes, "nodes_by_zone",
+                                     zones, "usd_per_month", s->sum.usd_month,
+                                     "fullness", s->fullness));
     }
     return out;
 }
@@ -315,8 +315,10 @@ static json_t *periods_json(const struct ha_alternative *row, bool only_orders)
     return out;
 }
 
-json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d)
+json_t *cli_nodes_decision_json(const struct ha_capacity_summary *summary)
 {
+    const struct ha_capacity_decision *d = summary->decision;
+
     json_t *rows = json_array();
 
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
@@ -330,20 +332,21 @@ json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d)
     json_t *saving = size_json(d->focus, d->saving);
     const struct ha_capacity *now = d->focus->schedule.period->load;
     /* If a guess prevents a choice, scripts still get the order for today's type. */
-    const bool keeps_type =
-        d->guessed != NULL && d->focus->is_current && ha_capacity_is_short(now);
+    const bool keeps_type = d->choice.outcome == HA_CHOICE_RESTS_ON_GUESS &&
+                            d->focus->is_current && ha_capacity_is_short(now);
 
     if (d->saving != NULL) {
         cli_json_set(saving, "saved_usd_per_month",
                      json_real(d->focus->c->today_usd_month - d->saving->usd_month));
     }
     return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b, s:o}", "headline",
-                     cli_json_text(d->headline.lead), "reason",
-                     cli_json_text(d->headline.reason), "alternatives", rows, "order",
+                     cli_json_text(summary->headline.lead), "reason",
+                     cli_json_text(summary->headline.reason), "alternatives", rows,
+                     "order",
                      size_json(d->chosen != NULL ? d->chosen : d->focus,
                                keeps_type ? ha_capacity_least(now) : d->order),
-                     "saving", saving, "node_sets", sets_json(d->figures), "headroom",
-                     headroom_json(&d->figures->headroom), "orders",
+                     "saving", saving, "node_sets", sets_json(summary->figures),
+                     "headroom", headroom_json(&summary->figures->headroom), "orders",
                      periods_json(d->planned, true), "is_new_cluster", d->is_new,
                      "schedule", periods_json(d->planned, false));
 }

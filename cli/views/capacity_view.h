@@ -5,7 +5,7 @@
 #define CLI_CAPACITY_VIEW_H
 
 #include "cli/views/view_parts.h"
-#include "models/capacity/capacity_decision.h"
+#include "models/capacity/words/capacity_summary.h"
 
 /* "cpu", "memory" and so on. */
 extern const char *const cli_resource_name[HA_SCHED_N_RESOURCES];
@@ -26,7 +26,7 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *fleet
                           const struct ha_reserves *reserves);
 
 /* Returns the key `decision` of the JSON. */
-json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d);
+json_t *cli_nodes_decision_json(const struct ha_capacity_summary *summary);
 
 /* Returns {fit, node_loss, zone_loss}: whether the host has each reserve. */
 json_t *cli_reserves_json(const struct ha_reserves *reserves);

@@ -253,8 +253,8 @@ json_t *cli_fleet_json(const void *answer)
     if (a->question.variant->growth != NULL) {
         cli_json_set(root, "growth", cli_growth_json(a->question.variant->growth));
     }
-    if (a->decision != NULL) {
-        cli_json_set(root, "decision", cli_nodes_decision_json(a->decision));
+    if (a->summary != NULL) {
+        cli_json_set(root, "decision", cli_nodes_decision_json(a->summary));
     }
     return root;
 }

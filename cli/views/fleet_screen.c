@@ -1,24 +1,28 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The first screen of a decision on capacity, for `fleet` and the report. All its words
  * come from the decision. */
+#include <string.h>
+
 #include "cli/views/fleet_view.h"
 #include "cli/views/screen.h"
 
-void cli_add_nodes_head(struct cli_document *doc, const struct ha_capacity_decision *d)
+void cli_add_nodes_head(struct cli_document *doc,
+                        const struct ha_capacity_summary *summary)
 {
     struct cli_screen s = {.doc = doc};
     const char *headline =
-        cli_text(doc, "%s: %s", d->headline.lead, d->headline.reason);
+        cli_text(doc, "%s: %s", summary->headline.lead, summary->headline.reason);
 
     if (doc->is_page) {
-        cli_lead(&s, d->headline.is_good ? CLI_STRONG : CLI_BAD, headline, "");
+        cli_lead(&s, summary->headline.is_good ? CLI_STRONG : CLI_BAD, headline, "");
     } else {
-        cli_lead(&s, d->headline.is_good ? CLI_GOOD : CLI_BAD,
-                 cli_text(doc, "%s:", d->headline.lead),
-                 cli_text(doc, " %s", d->headline.reason));
+        cli_lead(&s, summary->headline.is_good ? CLI_GOOD : CLI_BAD,
+                 cli_text(doc, "%s:", summary->headline.lead),
+                 cli_text(doc, " %s", summary->headline.reason));
     }
     doc->last->is_answer = true;
-    for (const struct ha_capacity_line *l = d->line; l < d->line + d->n_lines; l++) {
+    for (const struct ha_capacity_line *l = summary->line;
+         l < summary->line + summary->n_lines; l++) {
         cli_say(&s, l->label == HA_IN_HEAD ? l->text : NULL);
     }
 }
@@ -32,10 +36,8 @@ static void fill_head(struct cli_screen *s, const struct ha_capacity_table *t)
     cli_screen_row(s, "", CLI_STRONG);
     for (uint32_t k = 0; k < t->n_columns; k++) {
         const char *heading = cli_capitals(s->doc, t->column[k].heading);
-        const int at =
-            s->doc->is_page
-                ? 0
-                : (int)(ha_heading_end(t->column[k].heading) - t->column[k].heading);
+        const char *end = s->doc->is_page ? NULL : t->column[k].second_line;
+        const int at = end != NULL ? (int)(strlen(heading) - strlen(end)) : 0;
 
         rest[k] = heading + at;
         is_empty &= at == 0;
@@ -64,14 +66,15 @@ static void fill_table(struct cli_screen *s, const struct ha_capacity_table *t)
     }
 }
 
-void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_decision *d)
+void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_summary *summary)
 {
     struct cli_screen s = {.doc = doc};
 
-    if (d->table.n_rows > 0) {
-        fill_table(&s, &d->table);
+    if (summary->table.n_rows > 0) {
+        fill_table(&s, &summary->table);
     }
-    for (const struct ha_capacity_line *l = d->line; l < d->line + d->n_lines; l++) {
+    for (const struct ha_capacity_line *l = summary->line;
+         l < summary->line + summary->n_lines; l++) {
         if (l->label != HA_IN_HEAD) {
             cli_note(&s, l->label, l->text);
         }
@@ -79,12 +82,13 @@ void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_decision *
     cli_screen_end(&s);
 }
 
-void cli_add_loads(struct cli_document *doc, const struct ha_capacity_decision *d)
+void cli_add_loads(struct cli_document *doc, const struct ha_capacity_summary *summary)
 {
+    const struct ha_capacity_decision *d = summary->decision;
     struct cli_screen s = {.doc = doc, .is_continued = true};
 
-    if (d->periods.n_rows > 0 && d->table.row->period == NULL) {
-        fill_table(&s, &d->periods);
+    if (summary->periods.n_rows > 0 && summary->table.row->period == NULL) {
+        fill_table(&s, &summary->periods);
         cli_heading(doc, "Schedule%s",
                     d->n > 1 ? cli_text(doc, " with %s", d->planned->name) : "");
         cli_screen_end(&s);

@@ -196,9 +196,11 @@ static void add_settings(struct cli_document *doc, const char *what,
 }
 
 void cli_add_order_details(struct cli_document *doc,
-                           const struct ha_capacity_decision *d)
+                           const struct ha_capacity_summary *summary)
 {
-    cli_add_loads(doc, d);
+    const struct ha_capacity_decision *d = summary->decision;
+
+    cli_add_loads(doc, summary);
     if (!d->is_new && (d->order != NULL || d->saving != NULL)) {
         cli_heading(doc, "Settings");
         add_settings(doc, "order", d->order);
@@ -245,11 +247,12 @@ static void add_case(struct cli_document *doc, const struct ha_fleet_variant *v,
 }
 
 void cli_add_nodes_details(struct cli_document *doc,
-                           const struct ha_capacity_decision *d)
+                           const struct ha_capacity_summary *summary)
 {
+    const struct ha_capacity_decision *d = summary->decision;
     const struct ha_fleet_variant *end = d->question.variant + d->question.n_variants;
 
-    cli_add_order_details(doc, d);
+    cli_add_order_details(doc, summary);
     for (const struct ha_fleet_variant *v = d->question.variant; v < end; v++) {
         for (const struct ha_fleet_case *c = v->c;
              c < v->c + v->n && !c->capacity.is_load_unknown && !d->is_new; c++) {
@@ -257,7 +260,7 @@ void cli_add_nodes_details(struct cli_document *doc,
         }
     }
     cli_heading(doc, "Assumptions in detail");
-    cli_add_note_list(doc, d->notes);
+    cli_add_note_list(doc, summary->notes);
     for (const struct ha_fleet_variant *v = d->question.variant; v < end; v++) {
         for (uint32_t k = 0; k < v->request.n_targets; k++) {
             cli_add_warnings(doc, &v->target[k].design);
@@ -269,13 +272,13 @@ static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_fleet_answer *a = answer;
 
-    if (a->decision == NULL) {
+    if (a->summary == NULL) {
         return;
     }
-    cli_add_nodes_head(doc, a->decision);
-    cli_add_nodes(doc, a->decision);
+    cli_add_nodes_head(doc, a->summary);
+    cli_add_nodes(doc, a->summary);
     if (doc->has_detail || doc->is_page) {
-        cli_add_nodes_details(doc, a->decision);
+        cli_add_nodes_details(doc, a->summary);
     }
 }
 

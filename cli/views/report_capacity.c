@@ -6,7 +6,8 @@
 
 bool cli_report_leads_with_nodes(const struct cli_report_answer *a)
 {
-    const struct ha_fleet_case *c = a->nodes != NULL ? a->nodes->focus->fleet : NULL;
+    const struct ha_fleet_case *c =
+        a->nodes != NULL ? a->nodes->decision->focus->fleet : NULL;
 
     return c != NULL &&
            (a->fleet_flags != NULL || a->on_given_host != NULL ||
@@ -25,7 +26,7 @@ static void add_head(struct cli_document *doc, const struct cli_report_answer *a
 
 void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    const struct ha_capacity_decision *d = a->nodes;
+    const struct ha_capacity_decision *d = a->nodes->decision;
     const struct ha_fleet_case *c = ha_fleet_largest(d->focus->variant);
     const struct ha_design *design = &d->focus->variant->target->design;
 
@@ -44,9 +45,7 @@ void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *
 
 void cli_report_capacity(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    const struct ha_capacity_decision *d = a->nodes;
-
-    if (d == NULL) {
+    if (a->nodes == NULL) {
         return;
     }
     cli_heading(doc, "Capacity");
@@ -54,6 +53,6 @@ void cli_report_capacity(struct cli_document *doc, const struct cli_report_answe
         add_head(doc, a);
         cli_report_add_picture(doc, cli_report_chart(a, "capacity"));
     }
-    cli_add_nodes(doc, d);
-    cli_add_order_details(doc, d);
+    cli_add_nodes(doc, a->nodes);
+    cli_add_order_details(doc, a->nodes);
 }

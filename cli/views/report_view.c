@@ -55,7 +55,7 @@ void cli_report_title(struct cli_document *doc, const struct cli_report_answer *
         cli_title(doc, "%s", a->title);
     } else if (a->is_cluster) {
         cli_title(doc, "Capacity review: %s",
-                  a->nodes->focus->variant->target->design.name);
+                  a->nodes->decision->focus->variant->target->design.name);
     } else {
         add_names(doc, a);
     }

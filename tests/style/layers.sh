@@ -7,6 +7,7 @@
 #   includes are written from the root; file names are unique in the whole tree;
 #   the engine takes memory with sim_alloc alone;
 #   words, views and charts call nothing that leads to a simulation or a drill;
+#   a decision on capacity and its words call nothing that places a pod;
 #   words call nothing of the patches, even through a lower header;
 #   every global symbol carries the prefix of its top folder (needs the objects of $1).
 set -u
@@ -55,9 +56,9 @@ hits=$(grep -rnE '(^|[^a-z_.>])(malloc|calloc|realloc|aligned_alloc|free|exit)\(
     --include='*.c' | grep -v '^sim/core/memory.c:')
 [ -z "$hits" ] || complain "memory that is not taken with sim_alloc, or exit:"$'\n'"$hits"
 
-# Prints the functions of the program from which calls lead to the runner or to a drill.
-simulating() {
-    objdump -d --no-show-raw-insn "$objects/nines" | awk '
+# Prints the functions of the program from which calls lead to one that matches a pattern.
+leading_to() {
+    objdump -d --no-show-raw-insn "$objects/nines" | awk -v goal="$1" '
         function mark(f,    n, i, list) {
             if (seen[f]++) return
             print name[f]
@@ -70,11 +71,11 @@ simulating() {
             name[own] = substr($2, 2, length($2) - 3)
         }
         /<[^+]*>$/ { callers[$(NF - 1)] = callers[$(NF - 1)] " " own }
-        END { for (f in name) if (name[f] ~ /^(sim_study_run|ha_runner_study|ha_drill_open)/) mark(f) }'
+        END { for (f in name) if (name[f] ~ goal) mark(f) }'
 }
-simulators=$(simulating)
+simulators=$(leading_to '^(sim_study_run|ha_runner_study|ha_drill_open)')
 grep -qx ha_advise <<<"$simulators" || complain "cannot follow the calls in $objects/nines"
-hits=$(for source in models/advice/words/*.c cli/views/*.c cli/formats/*.c plots/*.c; do
+hits=$(for source in models/advice/words/*.c models/capacity/{decision,words}/*.c cli/views/*.c cli/formats/*.c plots/*.c; do
     echo "$objects/${source%.c}.o"
 done | xargs nm -A --undefined-only | grep -wFf <(grep -E '^(sim|ha|cli|plot)_' <<<"$simulators"))
 [ -z "$hits" ] || complain "words, views or charts that can simulate or drill:"$'\n'"$hits"
@@ -82,6 +83,10 @@ done | xargs nm -A --undefined-only | grep -wFf <(grep -E '^(sim|ha|cli|plot)_' 
 hits=$(nm -A --undefined-only "$objects"/models/advice/words/*.o |
     grep -wFf <(nm -A --defined-only --extern-only "$objects"/models/advice/patches/*.o | awk '{ print $NF }'))
 [ -z "$hits" ] || complain "words that call patches:"$'\n'"$hits"
+
+hits=$(nm -A --undefined-only "$objects"/models/capacity/{decision,words}/*.o |
+    grep -wFf <(leading_to '^ha_fleet_place_usage' | grep '^ha_'))
+[ -z "$hits" ] || complain "a decision on capacity, or its words, can place pods:"$'\n'"$hits"
 
 # prefix FOLDER PATTERN [EXCEPT]: the global symbols of its objects match the pattern.
 prefix() {

@@ -4,7 +4,7 @@
 
 #include "models/design/reading_words.h"
 #include "models/design/sites.h"
-#include "models/capacity/host_scale.h"
+#include "models/capacity/pools/host_scale.h"
 #include "models/drills/outside_losses.h"
 #include "models/advice/steps/path_internal.h"
 #include "models/lint/fix_risks.h"

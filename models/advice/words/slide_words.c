@@ -11,7 +11,7 @@
 #include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
 #include "models/analysis/cause_ranking.h"
-#include "models/capacity/capacity_words.h"
+#include "models/capacity/words/capacity_words.h"
 #include "models/design/reading_words.h"
 #include "sim/check.h"
 

@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads the figures of one alternative from the results of its searches. */
+#include "models/capacity/decision/alternatives.h"
+
+#include <math.h>
+
+#include "models/text/shown_values.h"
+
+const struct ha_fleet_case *ha_fleet_largest(const struct ha_fleet_variant *v)
+{
+    const struct ha_fleet_case *c = v->c;
+
+    for (uint32_t i = 1; i < v->n; i++) {
+        c = v->c[i].capacity.n_tenants > c->capacity.n_tenants ? &v->c[i] : c;
+    }
+    return c;
+}
+
+uint64_t ha_counted_pools(const struct ha_alternative *row)
+{
+    uint64_t workers = 0;
+
+    for (uint32_t i = 0; i < row->c->pools->n; i++) {
+        workers |= row->c->pools->pool[i].node->is_worker ? HA_BIT_OF(i) : 0;
+    }
+    return row->counts_workers ? workers : UINT64_MAX;
+}
+
+struct ha_nodes_needed ha_counted_part(const struct ha_alternative *row,
+                                       const struct ha_nodes_needed *size)
+{
+    struct ha_nodes_needed part = *size;
+
+    if (row != NULL && row->counts_workers) {
+        const struct ha_node_total set =
+            ha_pools_total(row->c->pools, size->pool, ha_counted_pools(row));
+
+        part.short_of = row->c->limit[ha_capacity_top(row->c)]->short_of;
+        part.n = set.n_nodes;
+        part.usd_month = set.usd_month;
+        part.is_price_estimate = set.guessed_usd_month > 0;
+    }
+    return part;
+}
+
+/* Is this what a cluster lacks if that size is too small? */
+static bool names(const char *short_of, enum ha_size_kind kind)
+{
+    static const char *const shortages[HA_N_SIZE_KINDS] = {
+        [HA_SIZE_MACHINE] = "cpu|memory",
+        [HA_SIZE_DISK] = "ephemeral storage",
+        [HA_SIZE_PODS] = "pods per node"};
+
+    return short_of != NULL && ha_is_among(short_of, shortages[kind]);
+}
+
+bool ha_rests_on_size(struct sim_arena *arena, const struct ha_alternative *row,
+                      enum ha_size_kind kind)
+{
+    const struct ha_capacity *c = row->c;
+    const struct ha_fleet_case *f = row->fleet;
+    bool does = false;
+
+    for (int r = 0; r < HA_N_RESERVES; r++) {
+        does |= c->needed[r].n == 0 && names(c->needed[r].short_of, kind);
+        for (uint32_t i = 0; i < c->pools->n; i++) {
+            /* No saving goes below one node in each zone. */
+            does |= c->needed[r].count[i] > ha_pool_n_zones(&c->pools->pool[i]) &&
+                    names(c->limit[r][i].short_of, kind);
+        }
+    }
+    /* Nothing runs out on the smallest possible cluster. There, the resource counts
+     * that more tenants would run out of first. */
+    for (uint32_t k = 0; k < f->n_parts && ha_capacity_advised(c)->short_of == NULL;
+         k++) {
+        does |= names(f->part[k].room.short_of, kind);
+    }
+    /* A row of --node-sizes has a type, although its design may have none. */
+    return does && (c == &f->capacity || kind == HA_SIZE_DISK) &&
+           ha_assumed_size(arena, &row->variant->target->design, kind).amount != NULL;
+}
+
+double ha_alternative_cents(const struct ha_alternative *row)
+{
+    return round(100 * (row->usd_year > 0 ? row->usd_year : row->size.usd_month));
+}
+
+/* Can one failure take down the cluster's own control plane? */
+static bool loses_control(const struct ha_standing *s)
+{
+    return s->control_loss == HA_RESERVE_ZONE ||
+           (s->control_loss == HA_RESERVE_NODE && s->n_control_nodes == 1);
+}
+
+static enum ha_count_grade grade_of(const struct ha_nodes_needed *size)
+{
+    if (size->n == 0) {
+        return HA_COUNT_NONE;
+    }
+    if (size->lacks_zones) {
+        return size->is_tolerant ? HA_COUNT_HAS_ROOM : HA_COUNT_LACKS_ZONES;
+    }
+    return size->is_tolerant ? HA_COUNT_TOLERATES : HA_COUNT_HAS_ROOM;
+}
+
+struct ha_nodes_offer ha_alternative_offer(const struct ha_alternative *row)
+{
+    const struct ha_provider *provider =
+        ha_host_provider(&row->variant->target->design);
+
+    return (struct ha_nodes_offer){
+        .n_nodes = row->size.n,
+        .n_zones = row->c->today.n_zones,
+        .cents = ha_alternative_cents(row),
+        .grade = grade_of(&row->size),
+        .known_usd = row->size.usd_month - row->size.guessed_usd_month,
+        .guessed_usd = row->size.guessed_usd_month,
+        .is_current = row->is_current,
+        .is_short = row->lacking != NULL,
+        .needs_autoscaler = row->c->autoscaled != HA_RESERVE_FIT,
+        .loses_control = loses_control(&row->c->today),
+        .is_size_guess = row->size.is_size_estimate,
+        .is_price_guess = ha_counted_part(row, &row->size).is_price_estimate,
+        .has_sites = !provider->has_cloud_controller};
+}
+
+bool ha_alternative_is_cheaper(const struct ha_alternative *a,
+                               const struct ha_alternative *b)
+{
+    const struct ha_nodes_offer offer[] = {ha_alternative_offer(a),
+                                           ha_alternative_offer(b)};
+
+    return ha_nodes_are_cheaper(&offer[0], &offer[1]);
+}
+
+bool ha_is_assumed_empty(const struct ha_alternative *row)
+{
+    const struct ha_design *design = &row->variant->target->design;
+    const struct ha_node_usage inside = ha_host_tenant_workload(design);
+
+    return !design->host.has_usage &&
+           inside.amount[0] + inside.amount[1] + inside.amount[2] == 0;
+}

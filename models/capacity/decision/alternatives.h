@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The rows of a question on capacity, and what can be read from one row. */
+#ifndef HA_ALTERNATIVES_H
+#define HA_ALTERNATIVES_H
+
+#include "models/capacity/decision/capacity_choice.h"
+#include "models/capacity/decision/node_schedule.h"
+#include "models/capacity/pools/assumed_sizes.h"
+#include "models/capacity/search/fleet_study.h"
+
+/* The designs with one combination of --vary, or as they are. */
+struct ha_fleet_variant {
+    const char *title; /* such as "3 zones"; NULL if nothing is varied */
+    double number;     /* the first varied value, if that is a plain number; or 0 */
+    uint32_t combination;
+    struct ha_settings settings; /* that turn the user's files into this variant */
+    bool is_current;             /* True if it is what the user's files describe. */
+    bool is_implied; /* True if nines has added it, so that it counts only if chosen. */
+    struct ha_target *target;
+    struct ha_capacity_request request; /* for the first load */
+    /* One case for each load; fewer after a request to stop. */
+    uint32_t n;
+    struct ha_fleet_case *c;
+    struct ha_growth *growth; /* or NULL */
+};
+
+/* One row of a what-if: a variant, a node type or a number of tenants. */
+struct ha_alternative {
+    const char *name;
+    const struct ha_fleet_variant *variant;
+    const struct ha_fleet_case *fleet; /* as it is placed on the variant's own nodes */
+    const struct ha_capacity *c;       /* With growth, this is for the last load. */
+    const struct ha_capacity *point;   /* for each load of the growth; or NULL */
+    /* The first load for which the variant's own nodes are not enough; or NULL. */
+    const struct ha_capacity *lacking;
+    /* The cluster by which the rows are compared: the least that is safe or, for
+     * HA_ASK_ENOUGH, the one that was asked about. Its settings include the
+     * variant's. */
+    struct ha_nodes_needed size;
+    /* The price of its least clusters in the months 0 to 11 of a growth; or 0. */
+    double usd_year;
+    struct ha_schedule schedule; /* what the user runs with this row */
+    bool counts_workers;         /* True if its counts leave out all other nodes. */
+    bool is_current;
+    double number; /* The rows are ordered by it first: 3 for "3 zones". */
+};
+
+/* Returns a bit for each pool that a row counts, and one more for the nodes in no
+ * pool. */
+uint64_t ha_counted_pools(const struct ha_alternative *row);
+
+/* Returns a size with only the nodes and the price that a row counts. */
+struct ha_nodes_needed ha_counted_part(const struct ha_alternative *row,
+                                       const struct ha_nodes_needed *size);
+
+/* Returns the case with the largest load. */
+const struct ha_fleet_case *ha_fleet_largest(const struct ha_fleet_variant *variant);
+
+/* Returns the cost by which rows are compared, in whole cents. */
+double ha_alternative_cents(const struct ha_alternative *row);
+
+/* Returns true if that size is assumed, and sets a count of the row. */
+bool ha_rests_on_size(struct sim_arena *arena, const struct ha_alternative *row,
+                      enum ha_size_kind kind);
+
+/* Returns the figures of a row that do not depend on the other rows. */
+struct ha_nodes_offer ha_alternative_offer(const struct ha_alternative *row);
+
+/* Compares two rows as ha_nodes_are_cheaper does. */
+bool ha_alternative_is_cheaper(const struct ha_alternative *a,
+                               const struct ha_alternative *b);
+
+/* Do a row's nodes seem to run only the design? Nobody has stated their load then. */
+bool ha_is_assumed_empty(const struct ha_alternative *row);
+
+#endif

@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Chooses among the alternatives of a what-if.
+ *
+ * Each variant, node type and number of tenants is an alternative. Alternatives are
+ * compared by the least cluster that each needs for the same failure, and never by the
+ * nodes that they happen to start with. Who chooses depends on what was varied:
+ *
+ *   zones, node types   They change only the bill, so the cheapest wins. Today's stays
+ *                       unless another saves clearly, or tolerates what today's cannot.
+ *   numbers of nodes    The user has named the clusters. The cheapest that is enough
+ *                       wins, if possible without an autoscaler or an emptied pool.
+ *   all other values    Replicas, spot shares and tenants change what the user gets, so
+ *                       the answer gives their counts, and chooses none.
+ *
+ * A load that grows by the month is compared by the cost of twelve months, and a range
+ * of tenants at its end. If an estimated price or size, or the price of a site, could
+ * change the choice, there is none. Nor does a choice shrink nodes of an unstated load.
+ */
+#include "models/capacity/decision/capacity_choice.h"
+
+#include <math.h>
+#include <stddef.h>
+
+#include "sim/check.h"
+
+/* Replacing all nodes is work, which a smaller saving than this does not repay. */
+#define CLEAR_SAVING 0.02
+
+bool ha_nodes_are_cheaper(const struct ha_nodes_offer *a,
+                          const struct ha_nodes_offer *b)
+{
+    if (a->n_nodes == 0 || b->n_nodes == 0) {
+        return a->n_nodes > 0;
+    }
+    if (a->cents != b->cents) {
+        return a->cents < b->cents;
+    }
+    return a->n_nodes != b->n_nodes ? a->n_nodes < b->n_nodes : a->n_zones > b->n_zones;
+}
+
+static bool empties_pool_of(const struct ha_nodes_contest *c,
+                            const struct ha_nodes_offer *o,
+                            const struct ha_nodes_offer *other)
+{
+    return (o->empties & 1U << (other - c->offer)) != 0;
+}
+
+/* Returns what speaks against an offer, beside the best one so far. */
+static enum ha_nodes_objection objection_to(const struct ha_nodes_contest *c,
+                                            const struct ha_nodes_offer *o,
+                                            const struct ha_nodes_offer *best)
+{
+    const struct ha_nodes_offer *today = &c->offer[c->focus];
+    const bool has_fewer_zones = o->n_zones < today->n_zones;
+
+    if (o->grade < best->grade) {
+        return HA_NODES_RISK_OUTAGE;
+    }
+    if (has_fewer_zones && o->loses_control && !today->loses_control) {
+        return HA_NODES_RISK_OUTAGE;
+    }
+    if (o->lacks_cpu) {
+        return HA_NODES_LACK_CPU;
+    }
+    if (o->lacks_memory) {
+        return HA_NODES_LACK_MEMORY;
+    }
+    if (empties_pool_of(c, o, today)) {
+        return HA_NODES_EMPTY_POOL;
+    }
+    /* N+1 does not depend on the zones, so fewer of them save only by chance. */
+    if (c->ignores_zones && has_fewer_zones) {
+        return HA_NODES_LOSE_ZONE;
+    }
+    return HA_NODES_ACCEPTABLE;
+}
+
+/* ---- zones and node types ---- */
+
+/* Only more zones buy tolerance. If a design tolerates a failure on one node type and
+ * not on another, its pods were spread by luck. */
+static bool tolerates_more(const struct ha_nodes_offer *o,
+                           const struct ha_nodes_offer *today)
+{
+    return o->grade > today->grade &&
+           (today->n_nodes == 0 || o->n_zones > today->n_zones);
+}
+
+static bool beats(const struct ha_nodes_contest *c, const struct ha_nodes_offer *o,
+                  const struct ha_nodes_offer *best)
+{
+    if (objection_to(c, o, best) != HA_NODES_ACCEPTABLE) {
+        return false;
+    }
+    if (objection_to(c, best, best) != HA_NODES_ACCEPTABLE) {
+        return true;
+    }
+    if (tolerates_more(o, &c->offer[c->focus])) {
+        return o->grade > best->grade || ha_nodes_are_cheaper(o, best);
+    }
+    const bool saves = c->is_new || o->cents <= (1 - CLEAR_SAVING) * c->cents_to_beat;
+
+    return saves && ha_nodes_are_cheaper(o, best);
+}
+
+static const struct ha_nodes_offer *find_cheapest(const struct ha_nodes_contest *c)
+{
+    const struct ha_nodes_offer *best = &c->offer[c->focus];
+
+    for (const struct ha_nodes_offer *o = c->offer; o < c->offer + c->n; o++) {
+        if (beats(c, o, best)) {
+            best = o;
+        }
+    }
+    return best;
+}
+
+/* Returns an offer whose estimate could overturn the choice, or NULL. On equal types,
+ * it can only if one trades nodes of a known price for those of an estimated one. */
+static const struct ha_nodes_offer *find_guess(const struct ha_nodes_contest *c,
+                                               const struct ha_nodes_offer *best)
+{
+    bool needs_prices = false;
+
+    for (const struct ha_nodes_offer *o = c->offer; o < c->offer + c->n; o++) {
+        const double guessed = round(o->guessed_usd - best->guessed_usd);
+        const double known = round(o->known_usd - best->known_usd);
+
+        if (o != best && o->n_nodes > 0) {
+            needs_prices |= c->varies_type || guessed * known < 0;
+        }
+    }
+    for (const struct ha_nodes_offer *o = c->offer; o < c->offer + c->n; o++) {
+        if (o->is_size_guess || (needs_prices && o->is_price_guess)) {
+            return o;
+        }
+    }
+    return NULL;
+}
+
+/* Could the price of a site overturn the choice? */
+static bool rests_on_site(const struct ha_nodes_contest *c,
+                          const struct ha_nodes_offer *best)
+{
+    for (const struct ha_nodes_offer *o = c->offer; o < c->offer + c->n; o++) {
+        if (o->n_zones < best->n_zones &&
+            objection_to(c, o, best) == HA_NODES_ACCEPTABLE) {
+            return o->has_sites && !best->is_current;
+        }
+    }
+    return false;
+}
+
+/* ---- numbers of nodes ---- */
+
+/* Of two clusters that are enough, one that needs no autoscaler wins at any price.
+ * Today's wins a tie. */
+static bool is_preferred(const struct ha_nodes_offer *a, const struct ha_nodes_offer *b)
+{
+    if (a->needs_autoscaler != b->needs_autoscaler) {
+        return b->needs_autoscaler;
+    }
+    return a->is_current ? !ha_nodes_are_cheaper(b, a) : ha_nodes_are_cheaper(a, b);
+}
+
+/* Goes from the largest cluster to the smallest. Returns NULL if none is enough. */
+static const struct ha_nodes_offer *find_enough(const struct ha_nodes_contest *c)
+{
+    const struct ha_nodes_offer *best = NULL;
+
+    for (uint32_t i = c->n; i-- > 0;) {
+        const struct ha_nodes_offer *o = &c->offer[i];
+
+        if (o->is_short || (best != NULL && is_preferred(best, o))) {
+            continue;
+        }
+        if (best == NULL || o->is_current || !empties_pool_of(c, o, best)) {
+            best = o;
+        }
+    }
+    return best;
+}
+
+/* ---- the choice ---- */
+
+static enum ha_nodes_outcome outcome_of(const struct ha_nodes_contest *c,
+                                        const struct ha_nodes_offer *best)
+{
+    if (c->is_new && objection_to(c, best, best) != HA_NODES_ACCEPTABLE) {
+        return HA_CHOICE_NONE_WORKS;
+    }
+    if (c->ask == HA_ASK_ENOUGH) {
+        return HA_CHOICE_MADE;
+    }
+    if (find_guess(c, best) != NULL) {
+        return HA_CHOICE_RESTS_ON_GUESS;
+    }
+    if (rests_on_site(c, best)) {
+        return HA_CHOICE_RESTS_ON_SITE;
+    }
+    return best->shrinks_unseen ? HA_CHOICE_RESTS_ON_LOAD : HA_CHOICE_MADE;
+}
+
+struct ha_nodes_choice ha_nodes_choose(const struct ha_nodes_contest *c)
+{
+    SIM_CHECK(c->focus < c->n && c->n <= HA_MOST_NODES_ROWS);
+    if (c->ask == HA_ASK_COUNTS) {
+        return (struct ha_nodes_choice){.outcome = HA_CHOICE_NOT_ASKED};
+    }
+    const struct ha_nodes_offer *best =
+        c->ask == HA_ASK_ENOUGH ? find_enough(c) : find_cheapest(c);
+
+    if (best == NULL || best->n_nodes == 0) {
+        return (struct ha_nodes_choice){.outcome = HA_CHOICE_NONE_WORKS};
+    }
+    struct ha_nodes_choice choice = {outcome_of(c, best),
+                                     .row = (uint32_t)(best - c->offer)};
+
+    if (choice.outcome == HA_CHOICE_RESTS_ON_GUESS) {
+        choice.row = (uint32_t)(find_guess(c, best) - c->offer);
+    }
+    for (uint32_t i = 0; i < c->n; i++) {
+        choice.objection[i] = objection_to(c, &c->offer[i], best);
+    }
+    return choice;
+}

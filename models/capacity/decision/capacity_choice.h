@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The rule that chooses among the alternatives of a what-if. It sees only their
+ * figures. */
+#ifndef HA_CAPACITY_CHOICE_H
+#define HA_CAPACITY_CHOICE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define HA_MOST_NODES_ROWS 31
+
+/* What a what-if asks. */
+enum ha_capacity_ask {
+    HA_ASK_COUNTS,   /* How many nodes does each value need? Replicas are an example. */
+    HA_ASK_CHEAPEST, /* Which zones or node types cost least? */
+    HA_ASK_ENOUGH    /* Which of these numbers of nodes is enough? */
+};
+
+/* What the count of an alternative achieves, from worst to best. */
+enum ha_count_grade {
+    HA_COUNT_NONE, /* No number of nodes holds the load. */
+    HA_COUNT_LACKS_ZONES,
+    HA_COUNT_HAS_ROOM,
+    HA_COUNT_TOLERATES
+};
+
+/* Why an alternative cannot be chosen, even if it is cheaper. */
+enum ha_nodes_objection {
+    HA_NODES_ACCEPTABLE,
+    HA_NODES_RISK_OUTAGE,
+    HA_NODES_LACK_CPU, /* It has less of a resource that the stated load omits. */
+    HA_NODES_LACK_MEMORY,
+    HA_NODES_EMPTY_POOL,
+    HA_NODES_LOSE_ZONE
+};
+
+/* The figures of one alternative. */
+struct ha_nodes_offer {
+    uint32_t n_nodes; /* 0 if no number of nodes holds the load */
+    uint32_t n_zones;
+    double cents; /* the cost by which alternatives are compared */
+    enum ha_count_grade grade;
+    double known_usd, guessed_usd; /* the two parts of its monthly price */
+    uint32_t empties; /* Bit i is set if it has no node in a pool of alternative i. */
+    bool is_current;
+    bool is_short; /* True if the nodes that it starts with are not enough. */
+    bool needs_autoscaler;
+    bool loses_control; /* True if one failure can take down the control plane. */
+    bool lacks_cpu, lacks_memory; /* See enum ha_nodes_objection. */
+    bool is_size_guess, is_price_guess;
+    bool has_sites; /* True if its zones are sites, whose price no cost includes. */
+    bool shrinks_unseen; /* True if its order shrinks nodes whose load is unknown. */
+};
+
+struct ha_nodes_contest {
+    enum ha_capacity_ask ask;
+    uint32_t n;
+    struct ha_nodes_offer offer[HA_MOST_NODES_ROWS];
+    uint32_t focus;       /* the alternative that the others must beat */
+    double cents_to_beat; /* its cost, or that of today's nodes if that is lower */
+    bool is_new;          /* True if no nodes run today. */
+    bool varies_type;
+    bool ignores_zones; /* True if the counts are only for a node failure. */
+};
+
+enum ha_nodes_outcome {
+    HA_CHOICE_NOT_ASKED,
+    HA_CHOICE_MADE,
+    HA_CHOICE_NONE_WORKS,
+    /* There is a cheapest alternative, but one of these could overturn it. */
+    HA_CHOICE_RESTS_ON_GUESS,
+    HA_CHOICE_RESTS_ON_SITE,
+    HA_CHOICE_RESTS_ON_LOAD
+};
+
+struct ha_nodes_choice {
+    enum ha_nodes_outcome outcome;
+    uint32_t row; /* the chosen alternative, or the one that has the guess */
+    enum ha_nodes_objection objection[HA_MOST_NODES_ROWS]; /* if one is chosen */
+};
+
+/* Chooses an alternative, or says why it does not. */
+struct ha_nodes_choice ha_nodes_choose(const struct ha_nodes_contest *c);
+
+/* Is `a` cheaper than `b`? An offer without a count is the dearest. At equal prices,
+ * fewer nodes win, and then more zones. */
+bool ha_nodes_are_cheaper(const struct ha_nodes_offer *a,
+                          const struct ha_nodes_offer *b);
+
+#endif

@@ -1,0 +1,344 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Turns the searches for nodes into one decision.
+ *
+ * Each variant, node type and number of tenants becomes a row, with the least cluster
+ * that it needs. Two rules then see only the figures of these rows: one chooses
+ * (capacity_choice.c), and one gives the verdict (capacity_verdict.c). The order and
+ * the saving lead from today's nodes to the row that the user is to run.
+ */
+#include "models/capacity/decision/capacity_decision.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/capacity/decision/row_names.h"
+#include "models/design/node_edit.h"
+#include "sim/check.h"
+#include "models/readers/unread_cluster.h"
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+/* ---- the alternatives ---- */
+
+/* Adds the row for one case of a variant. */
+static void add_row(struct ha_capacity_decision *d, const char *name, double number,
+                    const struct ha_fleet_variant *v, const struct ha_fleet_case *c)
+{
+    SIM_CHECK(d->n < HA_MOST_NODES_ROWS);
+    struct ha_alternative *row = &d->row[d->n++];
+
+    *row = (struct ha_alternative){
+        name, v, c, &c->capacity, .is_current = v->is_current, .number = number};
+    d->aim = row->c->today.aim > d->aim ? row->c->today.aim : d->aim;
+    if (row->c->is_load_unknown) {
+        return;
+    }
+    if (d->question.is_growing && v->growth != NULL) {
+        row->point = v->growth->point;
+        row->lacking = ha_growth_first_short(v->growth);
+    } else if (c->capacity.today.lack != HA_LACKS_NOTHING) {
+        row->lacking = row->c;
+    }
+    row->lacking = d->is_new && d->question.ask != HA_ASK_ENOUGH ? NULL : row->lacking;
+}
+
+/* Adds a row for each of --node-sizes beside the current one, unless it repeats
+ * that. */
+static void add_types(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    struct ha_alternative *own = d->row;
+    const char *type = ha_workers_type(arena, &own->variant->target->design.host, true);
+
+    own->name = type;
+    own->number = 0;
+    for (uint32_t k = 0; k < d->question.sizes->n; k++) {
+        struct ha_alternative row = {d->question.sizes->size[k].name, own->variant,
+                                     own->fleet, .c = &own->fleet->resized[k]};
+
+        row.number = strtod(d->question.sizes->size[k].text, NULL);
+        row.point = own->point != NULL ? own->variant->growth->resized[k] : NULL;
+        if (d->is_new &&
+            strcmp(d->question.sizes->size[k].text, d->question.new_type) == 0) {
+            own->name = row.name;
+            own->number = row.number;
+        } else if (strcmp(row.name, type) != 0 ||
+                   ha_capacity_least(row.c)->usd_month !=
+                       ha_capacity_least(own->c)->usd_month) {
+            d->row[d->n++] = row;
+        }
+    }
+}
+
+/* Each load of a list has a row too, unless the rows must share one load for a choice,
+ * or would be too many. */
+static void list_rows(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_capacity_question *q = &d->question;
+    const bool has_loads = q->ask == HA_ASK_COUNTS && !q->is_growing &&
+                           q->variant->n > 1 &&
+                           q->variant->n * q->n_variants <= HA_MOST_NODES_ROWS;
+
+    for (const struct ha_fleet_variant *v = q->variant; v < q->variant + q->n_variants;
+         v++) {
+        for (const struct ha_fleet_case *c = v->c; c < v->c + v->n; c++) {
+            const char *load =
+                ha_tenants_words(arena, &c->capacity.today, c->capacity.n_tenants);
+
+            if (c->capacity.is_partial && d->n > 0) {
+                return;
+            }
+            if (has_loads) {
+                add_row(d, v->title != NULL ? TEXT("%s, %s", load, v->title) : load,
+                        c->capacity.n_tenants, v, c);
+                d->row[d->n - 1].is_current = false;
+            } else if (c == ha_fleet_largest(v)) {
+                add_row(d, v->title != NULL ? v->title : load, v->number, v, c);
+            }
+        }
+    }
+    if (q->sizes->n > 0 && d->n == 1 && !d->row->c->is_partial) {
+        add_types(d, arena);
+    }
+}
+
+static void set_size(const struct ha_capacity_decision *d, struct sim_arena *arena,
+                     struct ha_alternative *row)
+{
+    const struct ha_capacity *c = row->c;
+
+    if (d->question.ask == HA_ASK_ENOUGH) {
+        row->size = (struct ha_nodes_needed){c->today.n_nodes, .is_tolerant = true,
+                                             .usd_month = c->today_usd_month,
+                                             .pool = c->use, .eviction = c->eviction};
+        row->size.is_price_estimate =
+            ha_pools_total(c->pools, c->use, HA_ALL_POOLS).guessed_usd_month > 0;
+    } else if (ha_capacity_top(c) == d->aim) {
+        row->size = *ha_capacity_least(c);
+    }
+    row->schedule = ha_schedule_of(arena, row, true);
+    if (d->question.ask == HA_ASK_CHEAPEST && row->size.n > 0) {
+        row->usd_year = row->schedule.usd_year;
+    }
+    row->is_current &= !d->is_new;
+    row->size.settings =
+        ha_settings_join(arena, row->variant->settings, row->size.settings);
+}
+
+/* Orders names as people would: "5 replicas" before "10 replicas", and m6i.xlarge
+ * before m6i.2xlarge. */
+static int by_name(const void *left, const void *right)
+{
+    const struct ha_alternative *a = left;
+    const struct ha_alternative *b = right;
+    const double gap[] = {
+        a->number - b->number, (double)strlen(a->name) - (double)strlen(b->name),
+        (double)strcmp(a->name, b->name), a->size.usd_month - b->size.usd_month};
+    int k = 0;
+
+    while (k < 3 && gap[k] == 0) {
+        k++;
+    }
+    return (gap[k] > 0) - (gap[k] < 0);
+}
+
+/* Returns a bit for CPU and one for memory, if a stated load has none of it. */
+static uint32_t find_unstated(const struct ha_host *host)
+{
+    uint32_t stated = 0;
+
+    for (uint32_t n = 0; n < host->n_nodes && host->others == NULL; n++) {
+        const struct ha_node_usage load = ha_host_node_load(host->node[n]);
+
+        for (uint32_t r = 0; r < HA_HOST_RESOURCES; r++) {
+            stated |= load.amount[r] > 0 ? 1U << r : 0;
+        }
+    }
+    return stated != 0 ? ~stated & 3U : 0;
+}
+
+static const struct ha_alternative *find_focus(const struct ha_capacity_decision *d)
+{
+    const struct ha_alternative *focus = &d->row[d->n - 1];
+
+    for (uint32_t i = d->n; i-- > 0;) {
+        const struct ha_alternative *row = &d->row[i];
+
+        if (row->is_current || (row->lacking != NULL && !focus->is_current)) {
+            focus = row;
+        }
+    }
+    return focus;
+}
+
+/* A count that stands beside a node type must not include nodes of other types. */
+static void narrow_counts(struct ha_capacity_decision *d)
+{
+    const struct ha_capacity *c = d->focus->c;
+    const uint32_t n_workers = d->focus->variant->target->design.host.workers.n;
+
+    if (d->n == 1 || !d->question.varies_workers || n_workers == 0 ||
+        n_workers == c->today.n_nodes) {
+        return;
+    }
+    for (uint32_t i = 0; i < d->n; i++) {
+        d->row[i].counts_workers = true;
+    }
+}
+
+/* ---- the order ---- */
+
+/* A saving must rest on known sizes, and keep all that the answer says of today. It
+ * grows no pool, takes none below its count, and takes back nothing of the order. */
+static bool may_save(struct sim_arena *arena, const struct ha_alternative *row)
+{
+    const struct ha_capacity *c = row->c;
+    const bool is_short = ha_capacity_is_short(c);
+    const bool is_tolerant =
+        is_short ? ha_capacity_order(c)->is_tolerant : !c->today.has_stops;
+
+    for (enum ha_size_kind kind = 0; kind < HA_N_SIZE_KINDS; kind++) {
+        if (ha_rests_on_size(arena, row, kind)) {
+            return false;
+        }
+    }
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        /* A size keeps the cordoned nodes, so the saving would remove healthy ones. */
+        const bool has_cordon =
+            ha_pools_total(c->pools, row->size.pool, HA_BIT_OF(i)).n_nodes >
+            row->size.count[i];
+
+        if (row->size.count[i] > c->order.count[i] ||
+            (row->size.count[i] < c->order.count[i] &&
+             (has_cordon || ha_capacity_added(c, i) > 0 ||
+              row->size.count[i] < ha_capacity_advised(c)->count[i]))) {
+            return false;
+        }
+    }
+    return !ha_is_assumed_empty(row) && !row->size.is_size_estimate &&
+           row->size.n > 0 &&
+           row->size.n < (is_short ? ha_capacity_order(c)->n : c->today.n_nodes) &&
+           (is_short || (row->lacking == NULL && row->size.is_enough)) &&
+           (row->size.is_tolerant || !is_tolerant) && row->fleet->n_seeds_down == 0;
+}
+
+/* Today's row keeps its nodes, unless it is one of several and is short already.
+ * Even then, it gives up none for a load that is only partly stated. */
+static void find_order(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    struct ha_alternative *own = &d->row[d->focus - d->row];
+    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : own;
+    const bool is_short = ha_capacity_is_short(own->schedule.period->load);
+
+    if (d->n > 1 && (d->question.ask != HA_ASK_CHEAPEST || d->chosen == NULL)) {
+        return;
+    }
+    if (!d->is_new && (d->n == 1 || !is_short || (row == own && d->unstated != 0))) {
+        own->schedule = ha_schedule_of(arena, own, false);
+    }
+    d->planned = row;
+    /* Two zones may lack both capacity and a majority. An order gives the capacity. */
+    if (d->is_new || row != own || is_short ||
+        (own->schedule.period->is_order &&
+         own->schedule.period->load->today.lack == HA_LACKS_ZONES)) {
+        d->order = &row->schedule.period->size;
+    }
+    if (!d->is_new && (d->n == 1 || d->order == NULL) && row->point == NULL &&
+        d->unstated == 0 && may_save(arena, row)) {
+        d->saving = &row->size;
+    }
+}
+
+/* ---- the verdict ---- */
+
+/* Do a variant's own nodes fail with any of its loads? With an unknown load, they do
+ * only if they have too few zones for --survive. */
+static bool has_shortage(const struct ha_fleet_variant *v, bool is_growing)
+{
+    for (uint32_t i = 0; i < v->n; i++) {
+        const struct ha_capacity *c = &v->c[i].capacity;
+
+        if (c->is_load_unknown && v->request.survive <= ha_capacity_top(c)) {
+            return false;
+        }
+        if (!ha_capacity_passes(c, 1)) {
+            return true;
+        }
+    }
+    return is_growing && v->growth != NULL &&
+           !ha_capacity_passes(v->growth->point, v->growth->n_points);
+}
+
+static struct ha_capacity_evidence gather_evidence(const struct ha_capacity_decision *d)
+{
+    const struct ha_capacity *lacking = d->focus->lacking;
+    struct ha_capacity_evidence e = {
+        .keeps_shortage = d->planned == d->focus && lacking != NULL && !lacking->spills,
+        .sizes_new_cluster = d->is_new && d->question.ask != HA_ASK_ENOUGH,
+        .is_unread = d->unread != NULL,
+        .is_load_unknown = d->focus->c->is_load_unknown};
+
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        e.has_count |= row->size.is_enough;
+        if (!row->variant->is_implied) {
+            e.has_shortage |= has_shortage(row->variant, d->question.is_growing);
+        }
+    }
+    return e;
+}
+
+/* Of numbers of nodes, the largest that is too small says most. Otherwise the focus
+ * comes first, and then the rows in their order. */
+static const struct ha_alternative *find_lacking(const struct ha_capacity_decision *d)
+{
+    const bool wants_largest =
+        d->question.ask == HA_ASK_ENOUGH && d->verdict.doubt == HA_DOUBTS_NOTHING;
+    const struct ha_alternative *found = NULL;
+
+    if (!wants_largest && d->focus->lacking != NULL) {
+        return d->focus;
+    }
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        if (row->lacking == NULL) {
+            continue;
+        }
+        if (found == NULL ||
+            (wants_largest && !ha_alternative_is_cheaper(row, found))) {
+            found = row;
+        }
+    }
+    return found;
+}
+
+const struct ha_capacity_decision *
+ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question)
+{
+    struct ha_capacity_decision *d = sim_arena_calloc(arena, 1, sizeof(*d));
+
+    d->question = question;
+    d->is_new = question.new_type != NULL;
+    d->unread = ha_unread_cluster(&question.variant->target->design);
+    d->unstated = find_unstated(&question.variant->target->design.host);
+    list_rows(d, arena);
+    if (d->n == 1 || d->row->c->is_load_unknown) {
+        d->question.ask = HA_ASK_COUNTS;
+    }
+    SIM_CHECK(d->n > 0);
+    for (uint32_t i = 0; i < d->n; i++) {
+        set_size(d, arena, &d->row[i]);
+    }
+    qsort(d->row, d->n, sizeof(*d->row), by_name);
+    d->focus = find_focus(d);
+    narrow_counts(d);
+    const struct ha_nodes_contest contest = ha_capacity_contest(arena, d);
+
+    d->choice = ha_nodes_choose(&contest);
+    d->chosen = d->choice.outcome == HA_CHOICE_MADE ? &d->row[d->choice.row] : NULL;
+    d->growth = d->focus->point != NULL ? d->focus->variant->growth : NULL;
+    d->deciding = d->growth != NULL ? ha_growth_deciding(d->growth) : d->focus->c;
+    find_order(d, arena);
+    d->verdict = ha_capacity_judge(gather_evidence(d));
+    d->lacking = find_lacking(d);
+    return d;
+}

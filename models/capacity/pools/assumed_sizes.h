@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the sizes of a node that nines assumes because the input does not give them. */
+#ifndef HA_ASSUMED_SIZES_H
+#define HA_ASSUMED_SIZES_H
+
+#include "models/design/design.h"
+
+enum ha_size_kind {
+    HA_SIZE_MACHINE, /* the CPUs and the memory */
+    HA_SIZE_DISK,
+    HA_SIZE_PODS,
+    HA_N_SIZE_KINDS
+};
+
+struct ha_assumed_size {
+    /* Such as "100Gi", or a machine's CPUs. It is NULL if the input gives that size for
+     * every node. */
+    const char *amount;
+    const char *memory;  /* of a machine */
+    bool is_partial;     /* True if the input gives that size for some nodes. */
+    const char *setting; /* The argument of --set that gives the real size. */
+};
+
+/* Returns what is assumed about one size of the nodes. The arena owns the texts. */
+struct ha_assumed_size ha_assumed_size(struct sim_arena *arena,
+                                       const struct ha_design *design,
+                                       enum ha_size_kind kind);
+
+#endif

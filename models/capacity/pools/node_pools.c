@@ -1,0 +1,475 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Sorts the nodes of a host into pools, and adds up what each pool has and holds.
+ *
+ * The search tries many hosts, each with other nodes. So a node finds its pool by what
+ * a copy inherits: its pool name, its taints, and the label that stands for selectors
+ * (host_pools.c). The sums give the count at which the search begins, and explain its
+ * result. Whether pods fit is always decided by placing them.
+ */
+#include "models/capacity/pools/node_pools.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/capacity/pools/shared_pods.h"
+#include "models/design/fingerprint.h"
+#include "models/design/load_pools.h"
+#include "models/design/node_edit.h"
+#include "models/scheduler/moved_pods.h"
+#include "models/text/printable.h"
+
+#define CONDITION_TAINT "node.kubernetes.io/" /* as for a cordon: it makes no pool */
+
+/* ---- which pools there are ---- */
+
+static uint64_t kind_of(const struct ha_host_node *node)
+{
+    const struct ha_yaml *taints = ha_yaml_at(node->object, "spec.taints");
+    const char *selection = ha_node_label(node->object, HA_SELECTION_LABEL);
+    uint64_t kind = ha_fingerprint_text(selection);
+
+    for (uint32_t i = 0; i < ha_yaml_count(taints); i++) {
+        const char *key = ha_yaml_text_at(taints->item[i], "key");
+
+        if (strncmp(key, CONDITION_TAINT, strlen(CONDITION_TAINT)) != 0 &&
+            strcmp(ha_yaml_text_at(taints->item[i], "effect"), "PreferNoSchedule") !=
+                0) {
+            kind += ha_fingerprint_tree(taints->item[i]);
+        }
+    }
+    return kind;
+}
+
+static bool is_for_sale(const struct ha_host_node *node)
+{
+    return node->is_worker ||
+           !(ha_node_is_control_plane(node->object) || ha_node_is_dedicated(node));
+}
+
+uint32_t ha_pools_find(const struct ha_pools *pools, const struct ha_host_node *node)
+{
+    const uint64_t kind = kind_of(node);
+    const char *name = ha_node_pool(node);
+    uint32_t i = is_for_sale(node) ? 0 : pools->n;
+
+    while (i < pools->n && (pools->pool[i].kind != kind ||
+                            strcmp(ha_node_pool(pools->pool[i].node), name) != 0)) {
+        i++;
+    }
+    return i;
+}
+
+/* Adds node or spare n of the host to its pool. */
+static void count_node(struct ha_pool *p, const struct ha_host *host, uint32_t n)
+{
+    const struct ha_host_node *node = ha_host_node_at(host, n);
+
+    p->is_spot = (p->is_spot || p->zones == 0) && ha_kube_is_spot(node->object);
+    p->zones |= HA_BIT_OF(node->zone);
+    if (strcmp(p->type, ha_node_type(node->object)) != 0) {
+        p->type = "mixed";
+    }
+    if (n < host->n_nodes) {
+        p->n_nodes++;
+        p->n_most++;
+    } else if (n == host->n_nodes || node[-1].group != node->group) {
+        p->n_most += host->group[node->group].max - host->group[node->group].count;
+    }
+}
+
+static int by_preference(const void *left, const void *right)
+{
+    const struct ha_pool *a = left;
+    const struct ha_pool *b = right;
+
+    if (a->node->is_worker != b->node->is_worker) {
+        return a->node->is_worker ? -1 : 1;
+    }
+    if (a->n_nodes != b->n_nodes) {
+        return a->n_nodes > b->n_nodes ? -1 : 1;
+    }
+    if (a->node->price_usd_month != b->node->price_usd_month) {
+        return a->node->price_usd_month < b->node->price_usd_month ? -1 : 1;
+    }
+    return strcmp(a->node->name, b->node->name);
+}
+
+static bool has_max_nodes(const struct ha_design *design, const struct ha_pool *p)
+{
+    return p->node->is_worker &&
+           *ha_yaml_text_at(design->host_values, "whatIf.maxNodes") != '\0';
+}
+
+static uint32_t number_in(const struct ha_pool *p, const char *label)
+{
+    return (uint32_t)strtoul(ha_node_label(p->node->object, label), NULL, 10);
+}
+
+/* Returns what the host's settings give a pool for this key, or NULL. */
+static const struct ha_yaml *setting_of(const struct ha_design *design,
+                                        const struct ha_pool *p, const char *key)
+{
+    const struct ha_yaml *list = ha_yaml_get(design->host_values, "nodePools");
+
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
+        const struct ha_yaml *value = ha_yaml_get(list->item[i], key);
+
+        if (!ha_yaml_is_null(value) &&
+            strcmp(ha_yaml_text_at(list->item[i], "name"), p->node->pool) == 0) {
+            return value;
+        }
+    }
+    return NULL;
+}
+
+/* A pool that is at its maximum today shows its autoscaler only in the settings. */
+static bool states_maximum(const struct ha_design *design, const struct ha_pool *p)
+{
+    int64_t most = 0;
+
+    (void)ha_yaml_int(setting_of(design, p, "maxCount"), &most);
+    return most > 0 || has_max_nodes(design, p);
+}
+
+bool ha_pools_are_alike(const struct ha_pool *a, const struct ha_pool *b)
+{
+    return a->kind == b->kind &&
+           strcmp(ha_load_pool(a->node), ha_load_pool(b->node)) == 0;
+}
+
+/* Gives pool i its name and its leader, which both depend on the other pools. */
+static void relate(struct ha_pools *all, uint32_t i)
+{
+    struct ha_pool *p = &all->pool[i];
+    const char *name = ha_node_pool(p->node);
+
+    p->name = *name != '\0' ? name : p->node->name;
+    p->leader = i;
+    for (uint32_t k = 0; k < all->n; k++) {
+        struct ha_pool *other = &all->pool[k];
+
+        if (k != i && strcmp(ha_node_pool(other->node), name) == 0) {
+            p->name = p->node->name;
+        }
+        if (k < p->leader && other->leader == k && ha_pools_are_alike(other, p) &&
+            other->node->is_worker == p->node->is_worker &&
+            (other->zones & p->zones) == 0 && strcmp(other->type, p->type) == 0) {
+            p->leader = k;
+            other->zones |= p->zones;
+        }
+    }
+}
+
+const struct ha_pools *ha_pools_of(struct sim_arena *arena,
+                                   const struct ha_design *design)
+{
+    const struct ha_host *host = &design->host;
+    const uint32_t n_all = host->n_nodes + host->n_spares;
+    struct ha_pools *all = sim_arena_calloc(arena, 1, sizeof(*all));
+
+    for (uint32_t n = 0; n < 2 * n_all && all->n < HA_MOST_POOLS; n++) {
+        const struct ha_host_node *node =
+            ha_host_node_at(host, n < n_all ? n : n - n_all);
+
+        /* The workers have the first turn, so that they are never left out. */
+        if (node->is_worker == (n < n_all) && is_for_sale(node) &&
+            !ha_is_true_at(node->object, "spec.unschedulable") &&
+            ha_pools_find(all, node) == all->n) {
+            all->pool[all->n++] = (struct ha_pool){.type = ha_node_type(node->object),
+                                                   .node = node,
+                                                   .kind = kind_of(node)};
+        }
+    }
+    for (uint32_t n = 0; n < n_all; n++) {
+        const uint32_t i = ha_pools_find(all, ha_host_node_at(host, n));
+
+        if (i < all->n) {
+            count_node(&all->pool[i], host, n);
+        }
+    }
+    qsort(all->pool, all->n, sizeof(*all->pool), by_preference);
+    for (struct ha_pool *p = all->pool; p < all->pool + all->n; p++) {
+        relate(all, (uint32_t)(p - all->pool));
+        p->has_usage = host->others != NULL || setting_of(design, p, "usage") != NULL ||
+                       host->has_requests ||
+                       !ha_yaml_is_null(ha_yaml_get(design->host_values, "usage"));
+        p->n_least = number_in(p, HA_MIN_SIZE_LABEL);
+        p->has_autoscaler = p->n_most > p->n_nodes || states_maximum(design, p);
+        p->n_limit = has_max_nodes(design, p) ? 0 : number_in(p, HA_MAX_SIZE_LABEL);
+        if (p->n_limit == 0 && p->has_autoscaler) {
+            p->n_limit = p->n_most;
+        }
+    }
+    return all;
+}
+
+uint32_t ha_pool_n_zones(const struct ha_pool *pool)
+{
+    return (uint32_t)__builtin_popcountll(pool->zones);
+}
+
+uint32_t ha_pools_count_leaders(const struct ha_pools *pools)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < pools->n; i++) {
+        n += pools->pool[i].leader == i;
+    }
+    return n;
+}
+
+const char *ha_node_type_words(struct sim_arena *arena, const struct ha_host_node *node)
+{
+    const char *type = ha_node_type(node->object);
+    const struct ha_node_usage size = ha_node_capacity(node);
+
+    return *type != '\0'
+               ? sim_arena_strdup(arena, ha_short(type, 24).s)
+               : sim_arena_printf(arena, "%gx%.0fGi", (double)size.amount[0] / 1000,
+                                  (double)size.amount[1] / (1 << 30));
+}
+
+bool ha_node_is_arm(const struct ha_host_node *node)
+{
+    struct ha_instance_type type;
+
+    return strcmp(ha_node_label(node->object, "kubernetes.io/arch"), "arm64") == 0 ||
+           (ha_instance_type_find(ha_node_type(node->object), &type) && type.is_arm);
+}
+
+/* ---- how full they are ---- */
+
+/* One resource of a node. */
+struct node_sum {
+    uint32_t leader, zone;
+    double all, overhead, requested, confined; /* as in struct ha_pool_amounts */
+    double room, usable; /* for the movable pods; for all pods and the margin */
+};
+
+/* A cordoned node offers only what its pods have already. */
+static struct node_sum sum_node(const struct ha_fleet *f, const bool *is_confined,
+                                uint32_t n, enum ha_sched_resource r)
+{
+    const struct ha_tenant *t = &f->kind->tenant;
+    const struct ha_host *host = &t->design->host;
+    const struct ha_sched_share share =
+        ha_sched_share_of(t->sched, f->kind->state, r, n, 1);
+    const bool is_open =
+        ha_sched_is_open(t->sched, f->kind->state, n, HA_SCHED_ANY_CLASS);
+    struct node_sum sum = {.zone = host->node[n].zone, .all = (double)share.all};
+    const double margin =
+        r <= HA_SCHED_OF_MEMORY ? round(host->margin_frac * sum.all) : 0;
+
+    for (uint32_t i = f->first_pod[n]; i < f->first_pod[n + 1] && share.all > 0; i++) {
+        const double amount = (double)ha_sched_load_amount(f->pod[i].load, r);
+
+        sum.requested += ha_fleet_is_daemon(f, &f->pod[i]) ? 0 : amount;
+        sum.confined += is_open && is_confined[i] ? amount : 0;
+    }
+    sum.overhead = (double)share.used - sum.requested - margin;
+    sum.room = sum.requested + (is_open ? (double)(share.all - share.used) : 0);
+    sum.usable = sum.room + sum.overhead + margin;
+    return sum;
+}
+
+/* Adds up the nodes of some leaders, which have a bit each. */
+static struct ha_pool_amounts add_up(const struct ha_host *host,
+                                     const struct node_sum *node, uint64_t leaders)
+{
+    struct ha_pool_amounts sum = {0};
+    struct zone_sum {
+        double requested, room, largest;
+    } zone[HA_MOST_ZONES] = {{0}};
+    double lost[HA_N_RESERVES] = {0};
+
+    for (const struct node_sum *n = node; n < node + host->n_nodes; n++) {
+        if ((leaders & HA_BIT_OF(n->leader)) != 0) {
+            sum.allocatable += n->all;
+            sum.overhead += n->overhead;
+            sum.requested += n->requested;
+            sum.confined += n->confined;
+            sum.offer = fmax(sum.offer, n->room);
+            sum.left[HA_RESERVE_FIT] += n->room;
+            zone[n->zone].requested += n->requested;
+            zone[n->zone].room += n->room;
+            zone[n->zone].largest = fmax(zone[n->zone].largest, n->room);
+        }
+    }
+    for (const struct zone_sum *z = zone; z < zone + host->n_zones; z++) {
+        const double left = z->room - z->largest;
+
+        lost[HA_RESERVE_NODE] =
+            fmax(lost[HA_RESERVE_NODE], host->n_spare_nodes * z->largest);
+        lost[HA_RESERVE_ZONE] = fmax(lost[HA_RESERVE_ZONE], z->room);
+        if (left > 0 && z->requested * sum.zone_left >= sum.zone_requested * left) {
+            sum.zone_requested = z->requested;
+            sum.zone_left = left;
+        }
+    }
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        sum.left[i] = fmax(sum.left[HA_RESERVE_FIT] - lost[i], 0);
+    }
+    return sum;
+}
+
+/* Some nodes, with what they have and what is requested of them. */
+struct portion {
+    double all, used;
+    double waiting; /* the requests of the pods that wait for these nodes */
+};
+
+/* Notes the failure that takes `lost` out of `whole`, if it is the worst so far. */
+static void note_failure(struct ha_remainder *worst, enum ha_sched_resource r,
+                         struct portion whole, struct portion lost)
+{
+    const double left = whole.all - lost.all;
+    const double frac = left > 0 ? (whole.used - lost.used) / left : 0;
+
+    if (frac > worst->frac_of[r]) {
+        worst->frac_of[r] = frac;
+        worst->waiting[r] = lost.waiting;
+    }
+    if (frac > worst->requested_frac * (r == worst->resource ? 1 : HA_FULLER)) {
+        worst->requested_frac = frac;
+        worst->resource = r;
+    }
+    if (r <= HA_SCHED_OF_MEMORY && whole.all > 0) {
+        worst->lost_frac = fmax(worst->lost_frac, fmin(lost.all / whole.all, 1));
+    }
+}
+
+/* Tries each node and zone of a pool's span. A failed node takes its DaemonSets
+ * with it, and the pods that wait for it. */
+static void find_remainders(struct ha_pool_use *use, const struct ha_fleet *f,
+                            const struct node_sum *node, enum ha_sched_resource r)
+{
+    const double n_out = f->kind->tenant.design->host.n_spare_nodes;
+    struct portion zone[HA_MOST_ZONES] = {{0}};
+    struct portion whole = {0};
+
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        if ((use->span & HA_BIT_OF(node[n].leader)) != 0) {
+            whole.all += node[n].usable;
+            whole.used += node[n].overhead + node[n].requested;
+            zone[node[n].zone].all += node[n].usable;
+            zone[node[n].zone].used += node[n].overhead + (double)f->staying[n][1][r];
+            zone[node[n].zone].waiting += (double)f->staying[n][1][r];
+        }
+    }
+    note_failure(&use->after[HA_RESERVE_FIT], r, whole, (struct portion){0});
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        const struct portion own = {
+            n_out * node[n].usable,
+            n_out * node[n].overhead + (double)f->staying[n][0][r], 0};
+
+        if ((use->span & HA_BIT_OF(node[n].leader)) != 0) {
+            note_failure(&use->after[HA_RESERVE_NODE], r, whole, own);
+            note_failure(&use->after[HA_RESERVE_ZONE], r, whole, zone[node[n].zone]);
+        }
+    }
+}
+
+static void note_type(struct ha_pool_use *use, struct sim_arena *arena,
+                      const char *type)
+{
+    if (use->type == NULL || strcmp(use->type, type) != 0) {
+        use->type = use->type == NULL ? sim_arena_strdup(arena, type) : "mixed";
+    }
+}
+
+struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
+                                     const struct ha_pools *pools, struct ha_fleet *f)
+{
+    const struct ha_tenant *all = f->kind[0].growing; /* with the autoscaler's nodes */
+    const struct ha_host *host = &all->design->host;
+    /* One more entry takes the nodes that are in no pool. */
+    struct ha_pool_use *use = sim_arena_calloc(arena, pools->n + 1, sizeof(*use));
+    uint32_t *leader = sim_arena_calloc(&f->arena, host->n_nodes, sizeof(*leader));
+    const bool has_type =
+        *ha_yaml_text_at(all->design->host_values, "whatIf.nodeType") != '\0';
+
+    for (uint32_t n = 0, i = 0; n < host->n_nodes; n++) {
+        const uint32_t group = host->node[n].group; /* Its nodes are alike. */
+
+        if (n == 0 || group == 0 || group != host->node[n - 1].group) {
+            i = ha_pools_find(pools, &host->node[n]);
+            note_type(&use[i], arena, ha_node_type_words(&f->arena, &host->node[n]));
+        }
+        leader[n] = i < pools->n ? pools->pool[i].leader : i;
+        use[i].n_nodes += n < f->n_nodes;
+        if (n < f->n_nodes && !ha_node_is_dedicated(&host->node[n])) {
+            use[i].n_in_zone[host->node[n].zone]++;
+            use[i].usd_month += host->node[n].price_usd_month;
+            use[i].guessed_usd_month +=
+                host->node[n].is_price_estimate || host->node[n].has_guessed_discount
+                    ? host->node[n].price_usd_month
+                    : 0;
+        }
+        use[i].is_retyped = has_type && host->node[n].is_worker;
+        use[i].is_stranded |= f->has_stranded[n];
+    }
+    const bool *is_confined = ha_pools_relate(use, pools, f, leader);
+    struct node_sum *node = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*node));
+
+    for (enum ha_sched_resource r = 0; r < HA_SCHED_N_RESOURCES; r++) {
+        for (uint32_t n = 0; n < f->n_nodes; n++) {
+            node[n] = sum_node(f, is_confined, n, r);
+            node[n].leader = leader[n];
+            if (leader[n] == pools->n &&
+                !ha_sched_is_in_class(all->sched, n, HA_SCHED_UNTAINTED)) {
+                node[n].leader++; /* No sum covers a tainted server. */
+            }
+        }
+        for (uint32_t i = 0; i < pools->n; i++) {
+            const struct ha_host *fixed = &f->kind->tenant.design->host;
+
+            use[i].of[r] = add_up(fixed, node, HA_BIT_OF(pools->pool[i].leader));
+            use[i].of_span[r] = add_up(fixed, node, use[i].span);
+            find_remainders(&use[i], f, node, r);
+        }
+    }
+    return use;
+}
+
+double ha_pool_requested_frac(const struct ha_pool_use *use, enum ha_sched_resource r)
+{
+    const struct ha_pool_amounts *a = &use->of[r];
+
+    return a->allocatable > 0 ? (a->requested + a->overhead) / a->allocatable : 0;
+}
+
+enum ha_sched_resource ha_pool_scarcest(const struct ha_pool_use *use)
+{
+    enum ha_sched_resource most = HA_SCHED_OF_CPU;
+
+    for (enum ha_sched_resource r = most; r < HA_SCHED_N_RESOURCES; r++) {
+        if (ha_pool_requested_frac(use, r) >
+            ha_pool_requested_frac(use, most) * HA_FULLER) {
+            most = r;
+        }
+    }
+    return most;
+}
+
+struct ha_node_total ha_pools_total(const struct ha_pools *all,
+                                    const struct ha_pool_use *use, uint64_t pools)
+{
+    struct ha_node_total set = {0};
+
+    for (uint32_t i = 0; use != NULL && i <= all->n; i++) {
+        set.total_usd_month += use[i].usd_month;
+        set.total_guessed_usd_month += use[i].guessed_usd_month;
+        if ((pools & HA_BIT_OF(i < all->n ? all->pool[i].leader : i)) != 0) {
+            for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
+                set.n_zones += set.n_in_zone[z] == 0 && use[i].n_in_zone[z] > 0;
+                set.n_in_zone[z] += use[i].n_in_zone[z];
+                set.n_nodes += use[i].n_in_zone[z];
+            }
+            set.usd_month += use[i].usd_month;
+            set.guessed_usd_month += use[i].guessed_usd_month;
+        }
+    }
+    return set;
+}

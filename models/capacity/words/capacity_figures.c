@@ -1,0 +1,314 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Picks the figures that show a decision on capacity.
+ *
+ * The *sets* are the nodes that the decision weighs: today's, and then those of each
+ * alternative. Without a what-if, each pool has today's nodes and the planned ones.
+ *
+ * The *headroom* sets one pool's requests against what a failure leaves of it. These
+ * are sums, while the verdict comes from placing each pod, and the two can disagree:
+ * pods pack badly, wait for their volumes, move to other pools, or get nodes from an
+ * autoscaler. Sums cannot tell which it is, so they are given only where they agree.
+ */
+#include "models/capacity/words/capacity_figures.h"
+
+#include <string.h>
+
+#include "models/capacity/words/capacity_summary.h"
+#include "sim/check.h"
+
+/* ---- sets of nodes ---- */
+
+/* Returns some pools at a size or, if that is NULL, as they are today. */
+static struct ha_node_set set_at(struct sim_arena *arena, const struct ha_capacity *c,
+                                 const struct ha_nodes_needed *size, uint64_t pools)
+{
+    struct ha_node_set set = {
+        .sum = ha_pools_total(c->pools, size != NULL ? size->pool : c->use, pools)};
+
+    set.size = size;
+    set.fullness = ha_fullness_words(arena, ha_fullness_of(c, size, pools));
+    if (__builtin_popcountll(pools) == 1) {
+        set.type = c->pools->pool[__builtin_ctzll(pools)].type;
+    }
+    return set;
+}
+
+static struct ha_node_set *add_set(struct ha_capacity_figures *f,
+                                   struct ha_node_set set, const char *name,
+                                   enum ha_set_role role)
+{
+    SIM_CHECK(f->n_sets < HA_MOST_NODE_SETS);
+    set.name = name;
+    set.role = role;
+    f->set[f->n_sets] = set;
+    return &f->set[f->n_sets++];
+}
+
+/* Does an alternative need exactly the nodes that run today? */
+static bool is_today(const struct ha_alternative *a)
+{
+    return a->is_current && a->size.n == a->c->today.n_nodes &&
+           a->size.usd_month == a->c->today_usd_month;
+}
+
+/* Today's nodes have a row of their own, unless an alternative's row shows them. */
+static void add_alternatives(struct ha_capacity_figures *f, struct sim_arena *arena,
+                             const struct ha_capacity_decision *d)
+{
+    const struct ha_alternative *own = d->focus;
+    const struct ha_node_set today = set_at(arena, own->c, NULL, ha_counted_pools(own));
+    const bool is_short =
+        own->lacking != NULL && ha_capacity_is_short(own->lacking) &&
+        ha_counted_part(own, ha_capacity_order(own->lacking)).n > today.sum.n_nodes;
+    /* Today's nodes can be enough although their count is higher. */
+    const bool is_rounded_up = d->planned == own && d->order == NULL &&
+                               d->growth == NULL &&
+                               own->size.usd_month > own->c->today_usd_month + 0.5;
+
+    if (own->variant->is_current && !is_today(own) && !d->is_new) {
+        add_set(f, today, own->name, is_short ? HA_SET_TOO_FEW : HA_SET_TODAY);
+    }
+    for (const struct ha_alternative *a = d->row; a < d->row + d->n; a++) {
+        const enum ha_set_role role = is_today(a) ? HA_SET_TODAY : HA_SET_OTHER;
+        struct ha_node_set *set =
+            add_set(f, set_at(arena, a->c, &a->size, ha_counted_pools(a)), a->name,
+                    a == d->chosen && !is_rounded_up ? HA_SET_RECOMMENDED : role);
+
+        set->alternative = a;
+    }
+    /* Nodes in one zone have no figure for a zone outage. */
+    for (struct ha_node_set *s = f->set; s < f->set + f->n_sets; s++) {
+        const struct ha_alternative *a = s->alternative != NULL ? s->alternative : own;
+
+        s->fullness = ha_capacity_top(a->c) == d->aim ? s->fullness : "-";
+    }
+}
+
+static bool is_as_full_as_today(const struct ha_capacity *c,
+                                const struct ha_nodes_needed *size, uint64_t pools)
+{
+    const struct ha_fullness today = ha_fullness_of(c, NULL, pools);
+    const struct ha_fullness then = ha_fullness_of(c, size, pools);
+
+    return today.percent == then.percent && today.resource == then.resource;
+}
+
+/* A pool that the order leaves alone may still have a saving. The nodes whose fullness
+ * the screen gives always have a set, with the same figure. */
+static void add_pool(struct ha_capacity_figures *f, struct sim_arena *arena,
+                     const struct ha_capacity_summary *summary, uint64_t pools,
+                     const char *name)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_capacity *c = d->focus->c;
+    const struct ha_node_set today = set_at(arena, c, NULL, pools);
+    const struct ha_node_set needed =
+        set_at(arena, c, c->pools->n > 1 ? summary->table.kept : ha_capacity_advised(c),
+               pools);
+    const bool grows =
+        set_at(arena, c, d->order, pools).sum.n_nodes > today.sum.n_nodes;
+    const struct ha_node_set planned =
+        set_at(arena, c, grows ? d->order : d->saving, pools);
+    struct ha_node_set *set =
+        add_set(f, today, name, grows ? HA_SET_TOO_FEW : HA_SET_TODAY);
+
+    if (planned.sum.n_nodes != today.sum.n_nodes) {
+        set = add_set(f, planned, name,
+                      grows || d->order == NULL ? HA_SET_RECOMMENDED : HA_SET_OTHER);
+    }
+    if (needed.sum.n_nodes == 0 || d->growth != NULL) {
+        return;
+    }
+    /* A pool that shares its pods gets emptier or fuller as the others change. */
+    if (memcmp(set->sum.n_in_zone, needed.sum.n_in_zone,
+               sizeof(needed.sum.n_in_zone)) == 0 &&
+        (set->size != NULL || !c->use[__builtin_ctzll(pools)].is_shared ||
+         is_as_full_as_today(c, needed.size, pools))) {
+        set->fullness = needed.fullness;
+    } else {
+        add_set(f, needed, name, HA_SET_OTHER);
+    }
+}
+
+/* ---- headroom ---- */
+
+/* Returns the resource that sets a pool's count, or else its fullest one. A shortage
+ * that has no sum, such as one of placement rules, gives HA_SCHED_N_RESOURCES. */
+static enum ha_sched_resource resource_of(const struct ha_capacity *c, uint32_t i)
+{
+    const char *lack = c->limit[ha_capacity_setting(c, i)][i].short_of;
+    enum ha_sched_resource r = 0;
+
+    if (lack == NULL) {
+        return ha_pool_scarcest(&c->use[i]);
+    }
+    while (r < HA_SCHED_N_RESOURCES && strcmp(lack, ha_short_of_resource[r]) != 0) {
+        r++;
+    }
+    return r;
+}
+
+/* Does a plan, which may be NULL, change the number of nodes of leader i? */
+static bool changes(const struct ha_capacity *c, const struct ha_nodes_needed *plan,
+                    uint32_t i)
+{
+    return plan != NULL && ha_pools_total(c->pools, plan->pool, HA_BIT_OF(i)).n_nodes !=
+                               ha_pools_total(c->pools, c->use, HA_BIT_OF(i)).n_nodes;
+}
+
+/* Returns the fullest of the pools that the plan changes, or else of all pools. */
+static uint32_t deciding_pool(const struct ha_capacity *c,
+                              const struct ha_nodes_needed *plan)
+{
+    uint32_t found = 0;
+    double most = 0;
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        const struct ha_pool_amounts *a =
+            &c->use[i].of_span[ha_pool_scarcest(&c->use[i])];
+        const double rank =
+            changes(c, plan, i) +
+            a->requested / (1 + a->requested + a->left[ha_capacity_top(c)]);
+
+        if (rank > most * (1 + HA_USAGE_ROUNDING) && a->requested > 0 &&
+            c->pools->pool[i].leader == i) {
+            most = rank;
+            found = i;
+        }
+    }
+    return found;
+}
+
+static void add_state(struct ha_pool_headroom *h, const struct ha_pools *all,
+                      const struct ha_pool_use *use, uint32_t i)
+{
+    const struct ha_node_total set = ha_pools_total(all, use, use[i].span);
+    const double *left = use[i].of_span[h->resource].left;
+    struct ha_pool_state *state = &h->state[h->n_states++];
+
+    *state = (struct ha_pool_state){set.n_nodes, set.n_zones,
+                                    .usable = left[HA_RESERVE_FIT], left[h->reserve]};
+    h->waiting = use[i].after[h->reserve].waiting[h->resource];
+    state->step = use[i].of[h->resource].offer *
+                  (state->n_zones - (h->reserve == HA_RESERVE_ZONE));
+}
+
+/* Today's sums must fall short if and only if the verdict does, for the resource that
+ * the verdict names. The planned sums must not. They must also explain the plan's size:
+ * if even the waiting pods would fit with one node fewer in each zone, something else
+ * has set it. */
+static bool shows_verdict(const struct ha_pool_headroom *h, const struct ha_capacity *c,
+                          double requested)
+{
+    const struct ha_pool_state *last = &h->state[h->n_states - 1];
+
+    if (requested <= 0 || last->left < requested ||
+        (h->n_states > 1 && last->left - last->step >= h->requested + h->waiting)) {
+        return false;
+    }
+    if (c->today.lack == HA_LACKS_NOTHING) {
+        return (h->state->left < requested) == ha_capacity_is_short(c);
+    }
+    return c->today.lack == HA_LACKS_ROOM && h->state->left < requested &&
+           (h->pool != NULL ||
+            strcmp(c->today.short_of, ha_short_of_resource[h->resource]) == 0);
+}
+
+/* Names the leaders of a span, as in "old + new". Returns NULL if it has them all. */
+static const char *span_name(struct sim_arena *arena, const struct ha_pools *all,
+                             uint64_t span)
+{
+    for (uint32_t i = 0; i < all->n; i++) {
+        if ((span & HA_BIT_OF(all->pool[i].leader)) == 0) {
+            return ha_pools_name(arena, all, span);
+        }
+    }
+    return NULL;
+}
+
+/* The failure is that of the counts, unless a drain or N+2 needs more room. */
+static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
+                                             const struct ha_capacity_decision *d)
+{
+    const struct ha_capacity *c = d->deciding;
+    const bool is_short = ha_capacity_is_short(c);
+    const struct ha_nodes_needed *own = is_short ? ha_capacity_order(c) : d->saving;
+    const uint32_t i =
+        is_short ? c->pools->pool[ha_worst_pool(c)].leader : deciding_pool(c, own);
+    struct ha_pool_headroom h = {span_name(arena, c->pools, c->use[i].span),
+                                 own != NULL || d->n > 1 ? resource_of(c, i)
+                                                         : ha_pool_scarcest(&c->use[i]),
+                                 .reserve = ha_capacity_top(c)};
+
+    if (is_short && d->n == 1 && ha_capacity_setting(c, i) == HA_RESERVE_NODE &&
+        (c->use[i].after[HA_RESERVE_NODE].lost_frac >
+             c->use[i].after[HA_RESERVE_ZONE].lost_frac ||
+         c->limit[HA_RESERVE_NODE][i].is_drain)) {
+        h.reserve = HA_RESERVE_NODE;
+    }
+
+    if (h.resource == HA_SCHED_N_RESOURCES) {
+        return h;
+    }
+    h.requested = c->use[i].of_span[h.resource].requested;
+    h.failure = ha_limit_failure(arena, c, h.reserve, i);
+    add_state(&h, c->pools, c->use, i);
+    if (d->chosen != NULL && d->order != NULL && d->growth == NULL) {
+        const struct ha_pools *all = d->chosen->c->pools;
+        const uint32_t k = ha_pools_find(all, c->pools->pool[i].node);
+
+        if (k < all->n) {
+            add_state(&h, all, d->order->pool, k);
+        }
+    } else if (changes(c, own, i) && (d->chosen == NULL || d->chosen == d->focus)) {
+        add_state(&h, c->pools, own->pool, i);
+    }
+    h.requested -= h.waiting;
+    h.has_daemons = c->use[i].of_span[h.resource].overhead > 0;
+    h.is_drawn = shows_verdict(&h, c, h.requested);
+    h.n_states =
+        h.is_drawn || shows_verdict(&h, c, h.requested + h.waiting) ? h.n_states : 0;
+    /* The chart would mislead if it showed only the part of an overload that fits, or
+     * another failure than the decision's, or only nodes that are to be replaced. */
+    h.is_in_deck = (h.waiting == 0 || c->today.has_room[HA_RESERVE_FIT]) &&
+                   ha_capacity_top(c) == d->aim &&
+                   (h.n_states > 1 || d->chosen == NULL || d->chosen == d->focus);
+    return h;
+}
+
+const struct ha_capacity_figures *
+ha_capacity_figures_of(struct sim_arena *arena,
+                       const struct ha_capacity_summary *summary)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    struct ha_capacity_figures *f = sim_arena_calloc(arena, 1, sizeof(*f));
+    const struct ha_pools *all = d->focus->c->pools;
+
+    if (d->focus->c->is_partial) {
+        return f;
+    }
+    const bool has_rows = summary->table.row->alternative != NULL;
+
+    if (has_rows) {
+        add_alternatives(f, arena, d);
+    } else if (d->is_new) {
+        add_set(f, set_at(arena, d->focus->c, &d->focus->size, UINT64_MAX), "All nodes",
+                HA_SET_RECOMMENDED);
+    } else if (all->n < 2) {
+        add_pool(f, arena, summary, UINT64_MAX, "All nodes");
+    }
+    for (uint32_t i = 0; !has_rows && all->n > 1 && i < all->n; i++) {
+        if (all->pool[i].leader == i) {
+            add_pool(f, arena, summary, HA_BIT_OF(i),
+                     ha_pool_group_name(arena, all, i));
+        }
+    }
+    /* Where the user has named the clusters, there is no plan to set beside today. */
+    if (all->n > 0 && !d->is_new && d->verdict.doubt == HA_DOUBTS_NOTHING &&
+        d->question.ask != HA_ASK_ENOUGH &&
+        (d->n == 1 || d->focus->variant->is_current)) {
+        f->headroom = find_headroom(arena, d);
+    }
+    return f;
+}

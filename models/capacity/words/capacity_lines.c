@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Lists the sentences that stand around the table of a decision on capacity.
+ *
+ * The head has what the headline rests on: the reason for the exit code, a doubt, and
+ * an assumed size. Below the table follow the order, the saving, what more nodes do not
+ * mend, and the assumptions. Each sentence only reads the decision.
+ */
+#include "models/capacity/words/capacity_summary.h"
+#include "models/text/printable.h"
+#include "sim/check.h"
+#include "models/design/node_edit.h"
+#include "models/text/source_line.h"
+
+#define MOST_LINES (32 + HA_MOST_POOLS) /* without the warnings of the input */
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+void ha_line_add_both(struct ha_capacity_summary *summary, enum ha_screen_label label,
+                      const char *plain, const char *text)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+
+    SIM_CHECK(summary->n_lines <
+              MOST_LINES + d->focus->variant->target->design.n_warnings);
+    if (text != NULL || plain != NULL) {
+        summary->line[summary->n_lines++] =
+            (struct ha_capacity_line){label, text, plain};
+        summary->has_changes |= plain != NULL && label == HA_LABEL_WARNING;
+    }
+}
+
+void ha_line_add(struct ha_capacity_summary *summary, enum ha_screen_label label,
+                 const char *text)
+{
+    ha_line_add_both(summary, label, text, text);
+}
+
+const char *ha_row_sentence(struct sim_arena *arena,
+                            const struct ha_capacity_decision *d,
+                            const struct ha_alternative *row, const char *clause)
+{
+    if (clause == NULL) {
+        return NULL;
+    }
+    return d->n > 1 && row != NULL && row != d->chosen
+               ? TEXT("With %s, %s.", row->name, clause)
+               : ha_sentence_of(arena, clause);
+}
+
+bool ha_has_unlisted_nodes(const struct ha_capacity_decision *d,
+                           const struct ha_alternative *row)
+{
+    const struct ha_target *running = row->variant->request.running;
+    const struct ha_host *host = &row->variant->target->design.host;
+
+    return running != NULL && !row->variant->is_current &&
+           d->question.ask != HA_ASK_ENOUGH &&
+           (d->question.varies_type || host->n_nodes != running->design.host.n_nodes ||
+            host->n_zones != running->design.host.n_zones);
+}
+
+/* ---- the head ---- */
+
+/* Says when and why the nodes that a row starts with are not enough. */
+static struct ha_capacity_words lacking_words(struct sim_arena *arena,
+                                              const struct ha_alternative *row)
+{
+    struct ha_capacity_words words = ha_standing_words(arena, &row->lacking->today);
+    const char *when = row->is_current && !row->c->today.is_assumed ? " today" : "";
+
+    if (!ha_capacity_is_short(row->lacking)) {
+        words = ha_capacity_words(arena, row->lacking, "");
+    } else if (ha_pools_count_leaders(row->lacking->pools) > 1) {
+        words.reason = ha_short_pool_words(arena, row->lacking);
+    }
+    /* A count of outages on assumed nodes would be read as that of a row. */
+    if (row->c->today.is_assumed && row->lacking->today.lack == HA_LACKS_SPREAD) {
+        words.reason = "a failure may cause an outage.";
+    }
+    words.lead =
+        TEXT("%s%s%s", words.lead,
+             row->point != NULL && row->lacking > row->point ? " later" : when,
+             row->variant->is_current ? "" : TEXT(" with %s", row->variant->title));
+    return words;
+}
+
+static void add_lacking(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *row = d->lacking;
+    const struct ha_capacity_words words = lacking_words(arena, row);
+    const char *text =
+        row != summary->told ? TEXT("%s: %s", words.lead, words.reason) : NULL;
+
+    if (ha_has_unlisted_nodes(d, row)) {
+        text = TEXT("Exit code 3 comes from the alternative with %s.", row->name);
+        ha_line_add_both(summary, HA_IN_HEAD, NULL,
+                         d->verdict.miss == HA_MISSES_NOTHING ? NULL : text);
+        return;
+    }
+    /* Without growth, the table on the first slide marks the shortage. A slide that
+     * explains a choice has no room for the reason of the shortage too, and beside an
+     * order a bare "later" would seem to be about the plan. */
+    const bool is_brief = text != NULL && d->question.ask == HA_ASK_CHEAPEST &&
+                          ha_capacity_is_short(row->lacking);
+    const char *plain = is_brief ? TEXT("%s.", words.lead) : text;
+    const bool is_aside = d->growth == NULL || (is_brief && row->lacking > row->point);
+
+    ha_line_add_both(summary, HA_IN_HEAD, d->order != NULL && is_aside ? NULL : plain,
+                     text);
+    if (d->verdict.miss == HA_MISSES_NOTHING && row->lacking->spills) {
+        ha_line_add(
+            summary, HA_IN_HEAD,
+            "As it is, the cluster passes only if pods can move to other pools.");
+    }
+}
+
+static void add_assumed_size(struct ha_capacity_summary *summary,
+                             struct sim_arena *arena, enum ha_size_kind kind)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        const struct ha_design *design = &row->variant->target->design;
+        const struct ha_assumed_size size = ha_assumed_size(arena, design, kind);
+        const char *words = ha_assumed_size_words(arena, design, kind);
+
+        /* Even if the machine's size sets no count, it sets the price. */
+        if (words != NULL &&
+            (kind == HA_SIZE_MACHINE || ha_rests_on_size(arena, row, kind))) {
+            ha_line_add_both(
+                summary, HA_IN_HEAD, TEXT("The figures assume %s.", words),
+                TEXT("The figures assume %s; give the real size as in --set %s.", words,
+                     ha_shell_word(size.setting).s));
+            return;
+        }
+    }
+}
+
+/* Shows how to give the size and price of a row's workers: "8x32Gi=0.47/h". */
+static const char *price_example(struct sim_arena *arena,
+                                 const struct ha_alternative *row,
+                                 const struct ha_node_sizes *sizes)
+{
+    const struct ha_host *host = &row->variant->target->design.host;
+    const struct ha_node_usage own = ha_node_capacity(row->c->pools->pool->node);
+    const bool is_resized = row->c != &row->fleet->capacity;
+    const char *text = is_resized ? sizes->size[row->c - row->fleet->resized].text
+                                  : ha_node_type(row->c->pools->pool->node->object);
+    struct ha_instance_type type;
+
+    if (!ha_instance_type_read(text, &type)) {
+        type = (struct ha_instance_type){.mcpu = own.amount[0], .bytes = own.amount[1]};
+    }
+    if (type.provider == NULL || row->size.is_size_estimate) {
+        text =
+            TEXT("%gx%s", (double)type.mcpu / 1000, ha_exact_bytes(arena, type.bytes));
+    }
+    const bool is_in_file =
+        !is_resized && row->variant->is_current && !ha_source_is_flags(host->file);
+
+    return TEXT("%s%s=0.47/h", is_in_file ? "--set host.whatIf.nodeType=" : "", text);
+}
+
+/* Says why nothing is chosen, and how to give what is missing. The price of a type does
+ * not settle its disk, or the discount of spot nodes. */
+static void add_guess(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *row = &d->row[d->choice.row];
+    const bool is_type =
+        (d->question.varies_type || row->c->pools->n == 1) &&
+        !ha_rests_on_size(arena, row, HA_SIZE_DISK) &&
+        (row->size.is_size_estimate || row->size.eviction.n_nodes == 0);
+    const char *plain = TEXT(
+        "Nothing is chosen, because the %s of %s is an estimate.",
+        row->size.is_size_estimate || !row->size.is_price_estimate ? "size" : "price",
+        is_type && d->question.varies_type ? row->name : "some nodes");
+
+    ha_line_add_both(summary, HA_IN_HEAD, plain,
+                     is_type ? TEXT("%s Give the real one as in %s.", plain,
+                                    price_example(arena, row, d->question.sizes))
+                             : plain);
+}
+
+/* Would the user run this row on the nodes that it starts with? Only then does its
+ * autoscaler matter. */
+static bool keeps_own_nodes(const struct ha_capacity_decision *d,
+                            const struct ha_alternative *row)
+{
+    if (d->is_new || row->size.n == 0 || ha_has_unlisted_nodes(d, row)) {
+        return false;
+    }
+    if (d->question.ask == HA_ASK_COUNTS) {
+        return true;
+    }
+    if (d->question.ask == HA_ASK_ENOUGH) {
+        return row == d->chosen;
+    }
+    if (row != d->focus) {
+        return false;
+    }
+    return d->order == NULL ||
+           (d->planned == row && d->deciding->autoscaled != HA_RESERVE_FIT);
+}
+
+static void add_head(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_fleet *f = &d->focus->fleet->fleet;
+
+    /* If the running tenants do not fit on assumed nodes, the assumption is wrong. */
+    if (f->contradiction != NULL &&
+        (!d->focus->c->today.is_assumed || f->n >= f->n_in_usage)) {
+        ha_line_add(summary, HA_IN_HEAD,
+                    TEXT("The inputs contradict each other: %s.", f->contradiction));
+    }
+    if (summary->table.n_rows == 0) {
+        ha_line_add(summary, HA_IN_HEAD,
+                    "The search for the number of nodes was stopped.");
+    }
+    if (d->choice.outcome == HA_CHOICE_RESTS_ON_GUESS) {
+        add_guess(summary, arena);
+    } else if (d->choice.outcome == HA_CHOICE_RESTS_ON_SITE) {
+        ha_line_add(
+            summary, HA_IN_HEAD,
+            "Nothing is chosen, because the costs leave out the price of a site.");
+    } else if (d->choice.outcome == HA_CHOICE_RESTS_ON_LOAD) {
+        ha_line_add(
+            summary, HA_IN_HEAD,
+            "Nothing is chosen: the input does not say how full the nodes are.");
+    }
+    if (d->lacking != NULL) {
+        add_lacking(summary, arena);
+    }
+    if (d->focus->c->is_load_unknown) {
+        ha_line_add(
+            summary, HA_IN_HEAD,
+            d->question.is_growing
+                ? "Each max usage is for today, and allows for a year of growth."
+                : NULL);
+        ha_line_add_both(
+            summary, HA_IN_HEAD, NULL,
+            ha_yaml_count(d->focus->variant->target->design.host.listed_nodes) > 0
+                ? "Give the load with -f pods.json (from kubectl get pods -A -o "
+                  "json), or as in --usage 60%."
+                : "Give the share that pods request, as in --usage 60%.");
+    }
+    /* A headline that passes names the autoscaler itself. */
+    for (uint32_t i = 0;
+         i < d->n && (summary->told == NULL || !summary->headline.is_good); i++) {
+        const struct ha_alternative *row = &d->row[i];
+        const char *waiting = ha_autoscaled_words(arena, row);
+
+        if (waiting != NULL && keeps_own_nodes(d, row)) {
+            ha_line_add(summary, HA_IN_HEAD,
+                        ha_row_sentence(
+                            arena, d, row,
+                            TEXT("the cluster relies on its autoscaler: %s", waiting)));
+            break;
+        }
+    }
+}
+
+void ha_capacity_list_lines(struct ha_capacity_summary *summary,
+                            struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+
+    summary->line = sim_arena_calloc(
+        arena, MOST_LINES + d->focus->variant->target->design.n_warnings,
+        sizeof(*summary->line));
+    summary->notes = ha_capacity_notes(arena, d, true);
+    add_head(summary, arena);
+    ha_capacity_add_orders(summary, arena);
+    ha_capacity_add_warnings(summary, arena);
+    for (enum ha_size_kind kind = 0;
+         kind < HA_N_SIZE_KINDS && !d->focus->c->is_load_unknown; kind++) {
+        add_assumed_size(summary, arena, kind);
+    }
+    ha_line_add_both(summary, HA_LABEL_ASSUMPTIONS, NULL,
+                     ha_notes_brief(arena, summary->notes));
+}

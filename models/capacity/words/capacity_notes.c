@@ -1,0 +1,310 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Lists what an answer on capacity assumes, and what it leaves out.
+ *
+ * A note is made only if its subject occurs in the input, so that the few on the first
+ * screen matter. It is decisive if the user could get another number of nodes by
+ * settling it, and then it names the flag that does so, where there is one. A note has
+ * a sentence for -v only if that says more than its brief.
+ */
+#include <string.h>
+
+#include "models/capacity/words/capacity_summary.h"
+#include "models/design/listed_pods.h"
+#include "models/design/node_edit.h"
+#include "models/text/printable.h"
+
+#define TEXT(...)     sim_arena_printf(n->arena, __VA_ARGS__)
+#define ASSUMED(...)  ha_assumed(HA_DECISIVE, __VA_ARGS__)
+#define LEFT_OUT(...) ha_left_out(HA_DECISIVE, __VA_ARGS__)
+
+struct noter {
+    struct sim_arena *arena;
+    bool names_flags;
+    const struct ha_capacity_decision *d;
+    struct ha_notes notes;
+    /* The row that is noted now, at its largest load. */
+    const struct ha_fleet_case *c;
+    const struct ha_design *design;
+};
+
+/* `detail` is the sentence for -v, or NULL. */
+static void note(struct noter *n, struct ha_note_tag tag, const char *detail)
+{
+    ha_notes_put(&n->notes, n->arena, (struct ha_note){.tag = tag, .text = detail});
+}
+
+/* Returns the end of a brief that names a flag. */
+static const char *flag(const struct noter *n, const char *words)
+{
+    return n->names_flags ? TEXT(" (%s)", words) : "";
+}
+
+/* ---- the nodes ---- */
+
+/* Is `what` the bottleneck for any reserve? */
+static bool is_bound_by(const struct ha_capacity *capacity, const char *what)
+{
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        const char *short_of = capacity->needed[i].short_of;
+
+        if (short_of != NULL && strcmp(short_of, what) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Notes mixed pools, the discount of spot nodes, cordons, and assumed limits. */
+static void note_nodes(struct noter *n)
+{
+    const struct ha_host *host = &n->design->host;
+    const char *who = NULL;
+    uint32_t n_cordoned = 0;
+    bool lacks_disk = false;
+    bool has_discount = false;
+
+    for (const struct ha_host_node *p = host->node; p < host->node + host->n_nodes;
+         p++) {
+        if (ha_is_true_at(p->object, "spec.unschedulable")) {
+            who = ++n_cordoned > 1 ? TEXT("%u nodes", n_cordoned) : p->name;
+        }
+        has_discount |= p->has_guessed_discount;
+        lacks_disk |=
+            ha_yaml_at(p->object, "status.allocatable.ephemeral-storage") == NULL;
+    }
+    for (uint32_t i = 0; i < n->c->capacity.pools->n; i++) {
+        const char *type = n->c->capacity.use[i].type;
+
+        if (type != NULL && strcmp(type, "mixed") == 0) {
+            note(
+                n,
+                ASSUMED("of unequal nodes, the emptiest go and the commonest is added"),
+                NULL);
+        }
+    }
+    if (has_discount) {
+        note(n,
+             ha_assumed(HA_MAJOR, "spot costs %.0f%% of the list price",
+                        100 * HA_SPOT_PRICE),
+             NULL);
+    }
+    if (who != NULL) {
+        note(n,
+             ASSUMED("the cordon on %s stays, and cordoned nodes are counted",
+                     ha_short(who, 60).s),
+             "a cordoned node keeps its pods, but takes no others");
+    }
+    if (lacks_disk && is_bound_by(&n->c->capacity, "ephemeral storage")) {
+        note(n, ASSUMED("a Node that lists no ephemeral-storage has none"), NULL);
+    }
+    if (is_bound_by(&n->c->capacity, "volumes per node")) {
+        note(n, ASSUMED("the usual limit of volumes per node"),
+             "a node attaches the cloud's usual number of volumes, unless the host "
+             "file has capacity.volumes");
+    }
+}
+
+/* ---- failures ---- */
+
+static void note_drains(struct noter *n)
+{
+    const struct ha_host *host = &n->design->host;
+    const char *spares = TEXT("--set host.spareNodes=%u", host->drain_batch + 1);
+
+    if (!host->drain_surges && host->drain_batch > host->n_spare_nodes) {
+        note(n, LEFT_OUT("%u drains at once%s", host->drain_batch, flag(n, spares)),
+             NULL);
+    }
+}
+
+static void note_failures(struct noter *n, const struct ha_alternative *row)
+{
+    const struct ha_reserves *r = &n->c->reserves;
+
+    if (row->variant->request.survive == HA_RESERVE_NODE) {
+        note(n, ASSUMED("no headroom is needed for a zone outage"), NULL);
+    } else if (n->d->aim != HA_RESERVE_ZONE) {
+        note(n, ASSUMED("all nodes are in one zone, so only node failures are judged"),
+             NULL);
+    }
+    if (n->c->n_parts > 0 && r->standing.n_spare > 1) {
+        note(n, LEFT_OUT("the downtime if %u nodes fail at once", r->standing.n_spare),
+             NULL);
+    }
+    if (n->c->fleet.scale_up_s >= 0 && !r->fits) {
+        note(n, LEFT_OUT("the autoscaler before a failure"),
+             "the autoscaler is counted only after a failure: set count to the nodes "
+             "that run before it");
+    }
+    if (n->design->host.margin_frac == 0) {
+        note(n, ha_assumed(HA_MAJOR, "no safety margin"),
+             "with another seed, a host that only just passes can fail; --set "
+             "host.margin=20% keeps a margin");
+    }
+}
+
+/* ---- the load ---- */
+
+/* Notes how the host's own load was read, if it is given as a sum. */
+static void note_usage(struct noter *n)
+{
+    const struct ha_capacity *c = &n->c->capacity;
+    const struct ha_host *host = &n->design->host;
+    const bool has_number = ha_host_node_load(*host->node).amount[2] > 0;
+    const char *size = host->has_equal_pods ? "equal"
+                       : has_number         ? "as stated"
+                                            : "small";
+    const char *rules = "have no rules but their pool";
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        if (c->use[i].is_shared) {
+            rules = n->c->fleet.has_fences ? "move only between equal node groups"
+                                           : "can move between pools with equal taints";
+        }
+    }
+    if (c->pools->n > 1 && host->has_requests) {
+        note(n, ASSUMED("the stated load fills all pools equally at first"), NULL);
+    }
+
+    note(n,
+         n->c->n_parts > 0 ? HA_ASSUMED : ASSUMED("pods are %s, and %s", size, rules),
+         TEXT("the host's usage is taken as %s pods of priority 0 that %s", size,
+              rules));
+}
+
+static void note_dump(struct noter *n, const struct ha_other_pods *dump)
+{
+    const struct ha_fleet *f = &n->c->fleet;
+
+    note(n, HA_ASSUMED, "a claim without its PersistentVolume is a zonal disk");
+    note(n, HA_ASSUMED,
+         "today's verdict keeps the dump's pods on their nodes; for each count, and "
+         "for a load that has grown, they are spread again in a random order");
+    if (dump->n_unread > 0) {
+        const char *pods = ha_counted(n->arena, dump->n_unread, "pod");
+
+        note(n, LEFT_OUT("the pod affinity of %s", pods),
+             "the dump's pods keep anti-affinity and spread only among their own kind, "
+             "by node or zone; other rules may need more nodes");
+    }
+    if (f->n_new > 0) {
+        const char *pods = ha_counted(n->arena, f->n_new, "Pending pod");
+
+        note(n, ASSUMED("the load includes %s", pods), NULL);
+    }
+    if (f->unplaceable != NULL) {
+        const char *name = ha_workload_words(n->arena, f, f->unplaceable);
+
+        note(n, LEFT_OUT("Pending pods that no node would take (%s)", name), NULL);
+    }
+    if (f->n_migrated > 0) {
+        note(n, ASSUMED("the pods tied to removed nodes or zones are migrated"), NULL);
+    }
+}
+
+/* Notes which tenants run already, and what runs inside each. */
+static void note_tenants(struct noter *n, bool has_usage)
+{
+    const struct ha_fleet *f = &n->c->fleet;
+    const struct ha_node_usage asked = ha_host_tenant_workload(n->design);
+    const bool has_requests = asked.amount[0] + asked.amount[1] > 0;
+
+    if (f->n_in_usage > 0) {
+        note(n, HA_ASSUMED,
+             TEXT("%u of the %ss run today: %s is taken out of the usage for each",
+                  f->n_in_usage, n->design->nouns.tenant,
+                  f->n_recognised == f->n_in_usage ? "what the dump shows"
+                                                   : "what this design requests"));
+    } else if (has_usage) {
+        note(n, ASSUMED("all tenants are new%s", flag(n, "else --running N")), NULL);
+    }
+    /* Each pod gets the LimitRange's defaults. */
+    if (n->design->vcluster.has_limit_range && asked.amount[2] == 0 && has_requests) {
+        const uint32_t n_pods = ha_plain_pods_of(&asked, true).n;
+
+        note(n, ASSUMED("%u workload pods per tenant", n_pods), NULL);
+    }
+    if (n->design->vcluster.has_limit_range && has_requests &&
+        is_bound_by(&n->c->capacity, "ephemeral storage")) {
+        note(n, ASSUMED("each pod requests the LimitRange's ephemeral storage"), NULL);
+    }
+    if (has_requests) {
+        note(n,
+             ASSUMED("each tenant's workloads request %s CPU and %s",
+                     ha_cpu(asked.amount[0]).s,
+                     asked.amount[1] > 0 ? ha_bytes(asked.amount[1]).s : "no memory"),
+             NULL);
+    } else if (n->design->has_control_plane && asked.amount[2] == 0) {
+        note(n, LEFT_OUT("the tenants' workloads%s", flag(n, "--workload")),
+             "only control planes are counted: add --workload cpu=2,memory=4Gi for "
+             "what runs in each");
+    }
+}
+
+/* ---- all rows ---- */
+
+/* The minor notes of a design are about its downtime, which these slides leave out. */
+static void note_input(struct noter *n, struct ha_notes notes)
+{
+    for (uint32_t i = 0; i < notes.n; i++) {
+        if (n->names_flags || notes.note[i].tag.weight != HA_MINOR) {
+            ha_notes_put(&n->notes, n->arena, notes.note[i]);
+        }
+    }
+}
+
+static void note_row(struct noter *n, const struct ha_alternative *row)
+{
+    const struct ha_fleet_case *c = ha_fleet_largest(row->variant);
+    const bool has_usage = c->fleet.n_pending + c->fleet.n_others > 0;
+
+    n->c = c;
+    n->design = c->fleet.kind[0].tenant.design;
+    note_nodes(n);
+    if (has_usage && n->design->host.others != NULL) {
+        note_dump(n, n->design->host.others);
+    } else if (has_usage && row == n->d->focus) {
+        note_usage(n);
+    }
+    if (row->c->today.n_zones != n->d->focus->c->today.n_zones &&
+        !ha_host_provider(n->design)->has_cloud_controller) {
+        note(n, LEFT_OUT("the cost of a site"), NULL);
+    }
+    note_drains(n);
+    if (c->n_parts > 0) {
+        note_tenants(n, has_usage);
+    }
+    note_failures(n, row);
+    if (c->n_parts == 0) {
+        note_input(n, n->design->notes);
+    }
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        note_input(n, c->part[k].target->notes);
+    }
+}
+
+struct ha_notes ha_capacity_notes(struct sim_arena *arena,
+                                  const struct ha_capacity_decision *d,
+                                  bool names_flags)
+{
+    const struct ha_target *running = d->question.variant->request.running;
+    struct noter n = {.arena = arena, .names_flags = names_flags, .d = d};
+
+    if (d->question.other_store != NULL) {
+        note(&n, ASSUMED("several replicas use etcd, not SQLite"),
+             d->question.other_store);
+    }
+    note_row(&n, d->focus); /* Of two notes on one subject, the first stays. */
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        note_row(&n, row);
+    }
+    if (d->question.assumes_zones && d->row->variant->target->design.host.has_usage &&
+        d->question.n_variants == 1 && d->row->c->today.n_zones > 1) {
+        note(&n, ASSUMED("the nodes are in %u zones", d->row->c->today.n_zones), NULL);
+    }
+    if (running != NULL) { /* Some notes are made only when the files are parsed. */
+        note_input(&n, running->design.notes);
+    }
+    return n.notes;
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A fullness is in whole percent, so two that read alike are equal. */
+#include "models/capacity/words/fullness.h"
+
+#include <math.h>
+
+#include "models/capacity/words/capacity_table.h"
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+static const struct ha_fullness untold = {.percent = -1};
+
+struct ha_fullness ha_fullness_limit(const struct ha_capacity *c, uint32_t i,
+                                     enum ha_reserve failure)
+{
+    if (c->use[i].after[failure].lost_frac <= 0) {
+        return untold;
+    }
+    return (struct ha_fullness){c->most_usage[failure][i], HA_SCHED_N_RESOURCES};
+}
+
+/* If a size passes although its sums exceed 100%, pods have moved to another pool. */
+struct ha_fullness ha_fullness_of(const struct ha_capacity *c,
+                                  const struct ha_nodes_needed *size, uint64_t pools)
+{
+    const struct ha_pool_use *use = size != NULL ? size->pool : c->use;
+    const bool is_today = use == c->use;
+    uint32_t fullest = c->pools->n;
+    struct ha_remainder worst = {0};
+    uint64_t used = 0;
+
+    /* A row of tenants is about the pools in which they run. */
+    for (uint32_t i = 0; i < c->pools->n && use != NULL; i++) {
+        used |= use[i].has_tenants ? pools & HA_BIT_OF(i) : 0;
+    }
+    pools = used != 0 ? used : pools;
+
+    for (uint32_t i = 0; i < c->pools->n && use != NULL; i++) {
+        const struct ha_remainder *own = &use[i].after[ha_capacity_top(c)];
+
+        if ((pools & HA_BIT_OF(i)) != 0 && !c->is_unsized[i] &&
+            own->requested_frac >= worst.requested_frac) {
+            fullest = i;
+            worst = *own;
+        }
+    }
+    if (c->is_load_unknown && fullest < c->pools->n) {
+        return ha_fullness_limit(c, fullest, ha_capacity_top(c));
+    }
+    if (worst.requested_frac == 0 ||
+        (is_today ? !c->today.has_room[HA_RESERVE_FIT] : worst.requested_frac > 1)) {
+        return untold;
+    }
+    return (struct ha_fullness){(int)rint(100 * worst.requested_frac), worst.resource};
+}
+
+const char *ha_fullness_words(struct sim_arena *arena, struct ha_fullness fullness)
+{
+    if (fullness.percent < 0) {
+        return "-";
+    }
+    if (fullness.resource == HA_SCHED_N_RESOURCES) {
+        return TEXT("%d%%", fullness.percent);
+    }
+    return TEXT("%d%% %s", fullness.percent, ha_resource_words[fullness.resource]);
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* How full some pools are after a failure, for tables and slides. */
+#ifndef HA_FULLNESS_H
+#define HA_FULLNESS_H
+
+#include "models/capacity/search/capacity_search.h"
+
+struct ha_fullness {
+    int percent; /* It is negative if the sums do not tell. */
+    /* With HA_SCHED_N_RESOURCES, the load is unknown, and `percent` is its limit. */
+    enum ha_sched_resource resource;
+};
+
+/* Returns the usage up to which pool i tolerates a failure, if its load is unknown. */
+struct ha_fullness ha_fullness_limit(const struct ha_capacity *c, uint32_t i,
+                                     enum ha_reserve failure);
+
+/* Returns how full the fullest of some pools (a bit for each) is after the largest
+ * failure. `size` is NULL for today's nodes. */
+struct ha_fullness ha_fullness_of(const struct ha_capacity *c,
+                                  const struct ha_nodes_needed *size, uint64_t pools);
+
+/* Returns "62% CPU", "62%" or "-". */
+const char *ha_fullness_words(struct sim_arena *arena, struct ha_fullness fullness);
+
+#endif

@@ -1,0 +1,378 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Puts the counts of each pool into words.
+ *
+ * A total can hide a pool that is full beside one that is idle. So whatever asks the
+ * reader to act names its pool: an order or a saving. It also says in which
+ * zones the nodes belong, so that it can be followed as printed.
+ */
+#include "models/capacity/words/pool_words.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/design/node_edit.h"
+#include "models/drills/stops.h"
+#include "models/text/printable.h"
+#include "models/text/shown_values.h"
+
+#define MOST_GROUP_CHARS 20 /* A slide would cut a longer list of pools off. */
+
+#define TEXT(...)  sim_arena_printf(arena, __VA_ARGS__)
+#define NAME(c, i) ha_pool_name(arena, &(c)->pools->pool[i])
+
+const char *ha_pool_name(struct sim_arena *arena, const struct ha_pool *p)
+{
+    const bool is_main = *ha_node_pool(p->node) == '\0' && p->node->is_worker;
+
+    return is_main ? "workers" : TEXT("%s", ha_short(p->name, 40).s);
+}
+
+const char *ha_pool_group_name(struct sim_arena *arena, const struct ha_pools *all,
+                               uint32_t i)
+{
+    const char *first = ha_pool_name(arena, &all->pool[i]);
+    const char *name = first;
+    uint32_t n_others = 0;
+
+    for (uint32_t k = i + 1; k < all->n; k++) {
+        if (all->pool[k].leader == i) {
+            n_others++;
+            ha_list_append(arena, &name, " + ", ha_pool_name(arena, &all->pool[k]));
+        }
+    }
+    return n_others > 0 && strlen(name) > MOST_GROUP_CHARS
+               ? TEXT("%s + %u more", first, n_others)
+               : name;
+}
+
+const char *ha_pools_name(struct sim_arena *arena, const struct ha_pools *all,
+                          uint64_t pools)
+{
+    const char *name = NULL;
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        if ((pools & HA_BIT_OF(i)) != 0 && all->pool[i].leader == i) {
+            ha_list_append(arena, &name, " + ", ha_pool_group_name(arena, all, i));
+        }
+    }
+    return name;
+}
+
+const char *ha_pool_words(struct sim_arena *arena, const struct ha_pools *all,
+                          uint32_t i)
+{
+    const char *name = ha_pool_name(arena, &all->pool[i]);
+
+    if (all->n > 1) {
+        return name;
+    }
+    return TEXT(*ha_node_pool(all->pool->node) != '\0' ? "the pool %s" : "the %s",
+                name);
+}
+
+/* Returns "with 30 virtual clusters, ", or `usual` for today's load. */
+static const char *load_words(struct sim_arena *arena, const struct ha_capacity *c,
+                              const char *usual)
+{
+    return c->n_tenants == (c->today.n_wanted > 0 ? 1 : 100)
+               ? usual
+               : TEXT("with %s, ", ha_tenants_words(arena, &c->today, c->n_tenants));
+}
+
+/* ---- the order ---- */
+
+/* The smallest reserve for which a pool must grow. */
+static enum ha_reserve first_lack(const struct ha_capacity *c, uint32_t pool)
+{
+    enum ha_reserve r = c->shortage[pool].reserve;
+
+    while (r < ha_capacity_top(c) &&
+           c->needed[r].pool[pool].n_nodes <= c->pools->pool[pool].n_nodes) {
+        r++;
+    }
+    return r;
+}
+
+/* "runs out of CPU in a node failure" */
+static const char *lack_words(struct sim_arena *arena, const struct ha_capacity *c,
+                              uint32_t i)
+{
+    const enum ha_reserve r = first_lack(c, i);
+    const char *short_of = c->limit[r][c->pools->pool[i].leader].short_of;
+
+    if (c->pools->pool[c->pools->pool[i].leader].n_nodes == 0) {
+        return "has no node for its pods";
+    }
+    if (short_of == NULL || strcmp(short_of, HA_SHORT_OF_MATCHES) == 0) {
+        short_of = "nodes";
+    }
+    const char *failure = ha_limit_failure(arena, c, r, i);
+
+    /* A pod that may use several pools can lack something else in each, and may be too
+     * large even for an empty node of this one. */
+    if (c->use[i].is_shared && ha_is_among(short_of, "cpu|memory") &&
+        (c->shortage[i].large_pod != NULL ||
+         strcmp(short_of, ha_short_of_resource[ha_pool_scarcest(&c->use[i])]) != 0)) {
+        short_of = "capacity";
+    } else if (c->shortage[i].large_pod != NULL) {
+        return TEXT(
+            "is not full, but %s%s",
+            ha_no_gap_words(arena, c->shortage[i].large_pod,
+                            c->shortage[i].reserve > HA_RESERVE_FIT ? failure : NULL),
+            ha_kept_free_words(arena, c->today.margin_frac));
+    }
+    return TEXT("runs %s", ha_out_of_words(arena, &c->today, short_of,
+                                           r > HA_RESERVE_FIT ? failure : NULL));
+}
+
+uint32_t ha_worst_pool(const struct ha_capacity *c)
+{
+    uint32_t worst = 0;
+    double least = INFINITY;
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        const double frac = c->use[i].after[ha_capacity_top(c)].requested_frac;
+        const double rank = ha_capacity_added(c, i) > 0
+                                ? (double)first_lack(c, i) - frac / (1 + frac)
+                                : (double)HA_N_RESERVES;
+
+        if (rank < least - HA_USAGE_ROUNDING) {
+            least = rank;
+            worst = i;
+        }
+    }
+    return worst;
+}
+
+/* An empty pool grows for the sake of its twins in the other zones. */
+static uint32_t full_twin(const struct ha_capacity *c, uint32_t i)
+{
+    return c->pools->pool[i].n_nodes > 0 ? i : c->pools->pool[i].leader;
+}
+
+const char *ha_short_pool_words(struct sim_arena *arena, const struct ha_capacity *c)
+{
+    const uint32_t worst = ha_worst_pool(c);
+
+    return TEXT("%sthe pool %s %s.", load_words(arena, c, ""),
+                NAME(c, full_twin(c, worst)), lack_words(arena, c, worst));
+}
+
+struct ha_capacity_words ha_order_words(struct sim_arena *arena,
+                                        const struct ha_capacity *c, const char *when)
+{
+    const uint32_t worst = ha_worst_pool(c);
+    const uint32_t full = full_twin(c, worst);
+    uint32_t n_pools = 0;
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        n_pools += ha_capacity_added(c, i) > 0;
+    }
+    return (struct ha_capacity_words){
+        false,
+        TEXT("Add %s to %s%s%s",
+             ha_counted(arena, c->order.n - c->today.n_nodes, "node"),
+             n_pools == 1 ? TEXT("the pool %s", NAME(c, worst))
+                          : TEXT("%u pools", n_pools),
+             when, ha_cover_words(arena, c, first_lack(c, worst))),
+        TEXT("%s%s %s.", load_words(arena, c, "today "),
+             n_pools > 1 || full != worst ? NAME(c, full) : "it",
+             lack_words(arena, c, worst))};
+}
+
+/* ---- from one cluster to another ---- */
+
+static uint64_t zones_of(const struct ha_pool_use *use)
+{
+    uint64_t zones = 0;
+
+    for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
+        zones |= use->n_in_zone[z] > 0 ? HA_BIT_OF(z) : 0;
+    }
+    return zones;
+}
+
+/* Says where a pool's nodes are to be: " (2 per zone)", or " (in zone a)". */
+static const char *where_words(struct sim_arena *arena, const struct ha_host *host,
+                               const struct ha_pool_use *before,
+                               const struct ha_pool_use *after)
+{
+    const uint32_t n_zones = (uint32_t)__builtin_popcountll(zones_of(after));
+    const bool stays = zones_of(after) == zones_of(before);
+    bool is_even = (stays && n_zones == 1) || n_zones == host->n_zones;
+    const char *list = NULL;
+
+    for (uint32_t z = 0; z < host->n_zones; z++) {
+        const uint32_t n = after->n_in_zone[z];
+        const char *own = host->zone[z].name;
+        const char *name = TEXT("%s%s", ha_zone_noun(own), ha_short(own, 40).s);
+
+        if (n > 0 && n_zones == 1) {
+            return is_even ? "" : TEXT(" (in %s)", name);
+        }
+        if (n > 0) {
+            ha_list_append(arena, &list, ", ", TEXT("%u in %s", n, name));
+            is_even &= n * n_zones == after->n_nodes;
+        }
+    }
+    if (list == NULL) {
+        return "";
+    }
+    return is_even ? TEXT(" (%u per zone)", after->n_nodes / n_zones)
+                   : TEXT(" (%s)", list);
+}
+
+/* The size of a node without an instance type is not quite the one that was typed. */
+static const char *type_words(struct sim_arena *arena, const struct ha_pool_use *use)
+{
+    return ha_instance_type_find(use->type, &(struct ha_instance_type){0})
+               ? TEXT(" of %s", use->type)
+               : " of the new size";
+}
+
+static bool gains_in_a_zone(const struct ha_pool_use *a, const struct ha_pool_use *b)
+{
+    uint32_t z = 0;
+
+    while (z < HA_MOST_ZONES && b->n_in_zone[z] <= a->n_in_zone[z]) {
+        z++;
+    }
+    return z < HA_MOST_ZONES;
+}
+
+/* Says how a pool that exists changes; or returns NULL. A running node cannot change
+ * its type, so a new type replaces all nodes. */
+static const char *change_words(struct sim_arena *arena, const struct ha_pool_use *from,
+                                struct ha_cluster_size after, uint32_t i)
+{
+    const struct ha_pool_use *to = &after.use[i];
+    const char *nodes = ha_counted(arena, to->n_nodes, "node");
+    const bool gains = gains_in_a_zone(from, to);
+    const bool loses = gains_in_a_zone(to, from);
+
+    if (to->is_retyped && from->type != NULL && strcmp(from->type, to->type) != 0) {
+        return TEXT("replace the %s in the pool %s with %s%s",
+                    ha_counted(arena, from->n_nodes, "node"), NAME(&after, i), nodes,
+                    type_words(arena, to));
+    }
+    if (!gains && !loses) {
+        return NULL;
+    }
+    const char *verb = gains ? "grow" : "shrink";
+
+    return TEXT("%s %s%s to %s", gains && loses ? "rebalance" : verb,
+                ha_pool_words(arena, after.pools, i),
+                to->n_nodes != from->n_nodes ? TEXT(" from %u", from->n_nodes) : "",
+                nodes);
+}
+
+/* Adds a step for each pool that shrinks, or else for each other pool that changes. */
+static void add_changes(struct ha_node_steps *steps, struct sim_arena *arena,
+                        struct ha_cluster_size before, struct ha_cluster_size after,
+                        bool shrinks)
+{
+    const char *joint = shrinks ? "; then " : "; ";
+
+    for (uint32_t i = 0; i < after.pools->n; i++) {
+        const uint32_t k = ha_pools_find(before.pools, after.pools->pool[i].node);
+        const struct ha_pool_use *to = &after.use[i];
+        const struct ha_pool_use *from =
+            k < before.pools->n ? &before.use[k] : &(struct ha_pool_use){0};
+        const char *change = k == before.pools->n && to->n_nodes > 0
+                                 ? TEXT("create the pool %s with %s", NAME(&after, i),
+                                        ha_counted(arena, to->n_nodes, "node"))
+                                 : change_words(arena, from, after, i);
+
+        if (change != NULL && (to->n_nodes < from->n_nodes) == shrinks) {
+            steps->step[steps->n] =
+                TEXT("%s%s", change, where_words(arena, after.host, from, to));
+            ha_list_append(arena, &steps->clause, joint, steps->step[steps->n++]);
+            joint = "; ";
+        }
+    }
+}
+
+/* Adds a step if the first cluster has more zones than the second. */
+static void add_zones(struct ha_node_steps *steps, struct sim_arena *arena,
+                      const char *verb, const struct ha_host *more,
+                      const struct ha_host *fewer)
+{
+    if (more->n_zones > fewer->n_zones) {
+        const uint32_t n = more->n_zones - fewer->n_zones;
+        const char *step = TEXT("%s %s", verb, n > 1 ? TEXT("%u zones", n) : "a zone");
+
+        steps->step[steps->n++] = step;
+        ha_list_append(arena, &steps->clause, "; ", step);
+    }
+}
+
+/* The pods of removed nodes need the new ones first. */
+struct ha_node_steps ha_steps_between(struct sim_arena *arena,
+                                      struct ha_cluster_size before,
+                                      struct ha_cluster_size after)
+{
+    struct ha_node_steps steps = {0};
+
+    add_zones(&steps, arena, "add", after.host, before.host);
+    add_changes(&steps, arena, before, after, false);
+    add_changes(&steps, arena, before, after, true);
+    add_zones(&steps, arena, "give up", before.host, after.host);
+    return steps;
+}
+
+const char *ha_price_change_words(struct sim_arena *arena,
+                                  const struct ha_capacity *today,
+                                  const struct ha_nodes_needed *order,
+                                  const struct ha_nodes_needed *size)
+{
+    const double usd =
+        size->usd_month - (order != NULL ? order->usd_month : today->today_usd_month);
+    const double guessed =
+        ha_pools_total(today->pools, order != NULL ? order->pool : today->use,
+                       HA_ALL_POOLS)
+            .guessed_usd_month;
+    const bool is_estimate = fabs(size->guessed_usd_month - guessed) > 0.005;
+
+    /* No saving is promised on an estimated price. */
+    if (fabs(usd) < 0.5 || (usd < 0 && is_estimate)) {
+        return "";
+    }
+    return TEXT(": %s/mo %s than %s", ha_price_words(arena, fabs(usd), is_estimate),
+                usd > 0 ? "more" : "less",
+                order != NULL ? "with the order alone"
+                              : TEXT("%s %s", today->today.whose,
+                                     ha_counted(arena, today->today.n_nodes, "node")));
+}
+
+const char *ha_stranded_words(struct sim_arena *arena, const struct ha_capacity *c)
+{
+    const struct ha_nodes_needed *size = &c->needed[HA_RESERVE_ZONE];
+    const char *list = NULL;
+
+    for (uint32_t i = 0;
+         i < c->pools->n && size->n > 0 && c->today.aim == HA_RESERVE_ZONE; i++) {
+        if (size->pool[i].is_stranded) {
+            ha_list_append(arena, &list, " and ", NAME(c, i));
+        }
+    }
+    return list == NULL ? NULL
+                        : TEXT("the pods in %s have no node in a second zone", list);
+}
+
+const char *ha_assumed_size_words(struct sim_arena *arena,
+                                  const struct ha_design *design,
+                                  enum ha_size_kind kind)
+{
+    const struct ha_assumed_size size = ha_assumed_size(arena, design, kind);
+    const char *where = size.is_partial ? "on some nodes" : "per node";
+
+    if (size.amount == NULL) {
+        return NULL;
+    }
+    if (kind == HA_SIZE_MACHINE) {
+        return TEXT("%s CPUs and %s %s", size.amount, size.memory, where);
+    }
+    return TEXT("%s %s %s", size.amount,
+                kind == HA_SIZE_DISK ? "of ephemeral storage" : "pods", where);
+}

@@ -1,0 +1,260 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Warns of what an order of nodes does not fix, and of what its counts and prices leave
+ * out. */
+#include "models/capacity/words/capacity_summary.h"
+#include "models/design/instance_types.h"
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+/* A what-if counts only the pools that it varies. Without an order, nothing else would
+ * say that another pool must grow. */
+static void add_other_pools(struct ha_capacity_summary *summary,
+                            struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_capacity *c = d->focus->c;
+    uint64_t pools = 0;
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        pools |= ha_capacity_added(c, i) > 0 ? HA_BIT_OF(i) : 0;
+    }
+    pools &= ~ha_counted_pools(d->focus);
+    if (pools != 0 && d->order == NULL) {
+        ha_line_add(summary, HA_LABEL_WARNING,
+                    TEXT("The counts leave out %s, which must grow.",
+                         ha_pools_name(arena, c->pools, pools)));
+    }
+}
+
+/* Says from which load on a pool of the row exceeds its maximum; or returns NULL. */
+static const char *maximum_words(struct sim_arena *arena,
+                                 const struct ha_capacity_decision *d,
+                                 const struct ha_alternative *row, uint32_t i)
+{
+    const struct ha_pool *pool = &row->c->pools->pool[i];
+    const struct ha_schedule *s = &row->schedule;
+
+    for (const struct ha_period *p = s->period;
+         p < s->period + s->n && pool->n_limit > 0; p++) {
+        const bool is_named = d->question.ask == HA_ASK_ENOUGH;
+        const struct ha_nodes_needed *size = is_named ? &row->size : &p->size;
+        const uint32_t n = size->n > 0 ? size->pool[i].n_nodes : 0;
+
+        if (n > pool->n_limit && (d->n > 1 || n > pool->n_nodes)) {
+            const uint32_t last =
+                s->last != NULL && !is_named ? s->last->size.pool[i].n_nodes : n;
+
+            return TEXT("the maximum of %s for %s is too low: %u are needed%s%s",
+                        ha_counted(arena, pool->n_limit, "node"),
+                        ha_pool_words(arena, row->c->pools, i), n,
+                        p > s->period ? TEXT(" %s", ha_period_words(arena, p)) : "",
+                        last > n ? TEXT(", and %u later", last) : "");
+        }
+    }
+    return NULL;
+}
+
+/* Names the maxima that the chosen row exceeds. If none is chosen, they are those of
+ * the first row that exceeds any. */
+static void add_maxima(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const char *all = NULL;
+
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n && all == NULL;
+         row++) {
+        for (uint32_t i = 0;
+             i < row->c->pools->n &&
+             (d->chosen != NULL ? row == d->chosen : d->question.ask != HA_ASK_ENOUGH);
+             i++) {
+            ha_list_append(
+                arena, &all, " ",
+                ha_row_sentence(arena, d, row, maximum_words(arena, d, row, i)));
+        }
+    }
+    ha_line_add(summary, HA_LABEL_WARNING, all);
+}
+
+/* Explains why the order for a load leaves a pool below its count, if its uneven zones
+ * are enough. Returns NULL otherwise. */
+static const char *uneven_words(struct sim_arena *arena,
+                                const struct ha_capacity_decision *d,
+                                const struct ha_capacity *c)
+{
+    const uint32_t *count = ha_capacity_advised(c)->count;
+
+    for (uint32_t i = 0;
+         i < c->pools->n && c->order.n > 0 && c->left_to_autoscaler == 0; i++) {
+        const uint32_t n = c->order.count[i];
+
+        if (n < count[i] && count[i] < n + ha_capacity_step(c, i) &&
+            (!c->use[i].is_shared || (d->order == NULL && d->growth != NULL))) {
+            return TEXT(
+                "The count of %u for %s assumes equal zones; %u will do for %s.",
+                count[i], ha_pool_words(arena, c->pools, i), n,
+                ha_tenants_words(arena, &c->today, c->n_tenants));
+        }
+    }
+    return NULL;
+}
+
+/* Explains a count that differs from what the pods need where they run today. */
+static void add_luck(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_capacity *c = d->focus->schedule.period->load;
+    const struct ha_nodes_needed *fresh = ha_capacity_advised(c);
+    const char *stay = "The plan leaves today's pods where they run.";
+    const char *text = NULL;
+
+    for (uint32_t i = 0;
+         i < c->pools->n && fresh->n > 0 && c->left_to_autoscaler == 0 &&
+         d->focus->variant->target->design.host.others != NULL && text == NULL;
+         i++) {
+        if (fresh->count[i] >= c->order.count[i] + ha_capacity_step(c, i)) {
+            text = TEXT("%s After an upgrade, the load needs %u nodes in %s.", stay,
+                        fresh->count[i], ha_pool_words(arena, c->pools, i));
+        } else if (d->n == 1 && c->order.count[i] > fresh->count[i] &&
+                   fresh->pool[i].n_nodes > c->use[i].n_nodes) {
+            text = stay;
+        }
+    }
+    if (c->lucky != NULL) {
+        text = TEXT(
+            "The counts keep the pods where they run. If they are scheduled again, %s.",
+            ha_no_gap_words(arena, c->lucky, NULL));
+    }
+    ha_line_add(summary, HA_LABEL_WARNING, text);
+}
+
+/* Warns that pods stay Pending if all spot nodes are evicted. A what-if that does not
+ * choose by price has a column for this, so only its slide of a growth needs the line.
+ * Its last row has the most spot nodes. */
+static void add_eviction(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_eviction e =
+        d->order != NULL ? d->order->eviction : d->focus->variant->c->capacity.eviction;
+
+    if (d->n > 1 && d->question.ask != HA_ASK_CHEAPEST) {
+        if (d->growth != NULL && d->row[d->n - 1].size.eviction.n_pending > 0) {
+            ha_line_add_both(summary, HA_LABEL_WARNING,
+                             "An eviction of all spot nodes leaves some pods Pending.",
+                             NULL);
+        }
+    } else if (e.n_pending > 0) {
+        ha_line_add(summary, HA_LABEL_WARNING,
+                    TEXT("An eviction of all spot nodes leaves %s Pending.",
+                         ha_evicted_words(arena, e)));
+    }
+}
+
+/* Warns of what the price of the chosen row leaves out. Every node pays for its
+ * DaemonSets, which only a dump shows. Without one, a type looks too good beside one
+ * that needs fewer nodes. */
+static void add_drawbacks(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *own = d->chosen;
+    const struct ha_alternative *least = own; /* the first row that is enough */
+    const uint32_t n_zones = own->c->today.n_zones;
+    struct ha_instance_type type;
+    bool has_more_nodes = false;
+    bool forgoes_third_zone = false;
+
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        has_more_nodes |= row->size.n > 0 && row->size.n < own->size.n &&
+                          row->c->today.n_zones == n_zones;
+        least = row < least && row->lacking == NULL ? row : least;
+        forgoes_third_zone |= n_zones < 3 && row->c->today.n_zones >= 3;
+    }
+    if (has_more_nodes && d->question.varies_type &&
+        own->variant->target->design.host.others == NULL) {
+        ha_line_add(summary, HA_LABEL_WARNING,
+                    "Without a dump of the Pods, your own DaemonSets are not counted "
+                    "on every node, which favours the type with more nodes.");
+    }
+    if (own->size.is_arm && (d->is_new || !d->focus->c->is_arm)) {
+        ha_line_add(summary, HA_LABEL_WARNING,
+                    "For the chosen type, all images must be built for ARM.");
+    }
+    if (d->question.varies_type && own->size.pool->type != NULL &&
+        ha_instance_type_find(own->size.pool->type, &type) && type.is_burstable) {
+        ha_line_add(summary, HA_LABEL_WARNING,
+                    TEXT("%s is burstable: the counts take its CPUs as whole, but a "
+                         "steady load is throttled or costs extra.",
+                         type.name));
+    }
+    /* A what-if on the number of nodes may remove all those of a pool. */
+    for (uint32_t i = 0; i < least->c->pools->n && d->question.ask == HA_ASK_ENOUGH;
+         i++) {
+        const struct ha_pool *p = &least->c->pools->pool[i];
+
+        if (p->n_nodes == 0 && p->node->is_worker && !least->is_current) {
+            ha_line_add(summary, HA_LABEL_WARNING,
+                        TEXT("With %s, the pool %s has no nodes.", least->name,
+                             ha_pool_name(arena, p)));
+        }
+    }
+    if (forgoes_third_zone && d->aim == HA_RESERVE_ZONE) {
+        ha_line_add(
+            summary, HA_LABEL_WARNING,
+            "A quorum, such as etcd's, needs three zones to tolerate a zone outage.");
+    }
+}
+
+static void add_unstated(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    static const char *const names[] = {NULL, "CPU", "memory", "CPU and no memory"};
+
+    if (d->unstated != 0) {
+        ha_line_add(
+            summary, HA_LABEL_WARNING,
+            TEXT("The stated load has no %s, so your real pods may need more nodes.",
+                 names[d->unstated]));
+    }
+}
+
+void ha_capacity_add_warnings(struct ha_capacity_summary *summary,
+                              struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *focus = d->focus;
+    const struct ha_fleet_case *today =
+        d->growth != NULL ? focus->variant->c : focus->fleet;
+    const struct ha_design *design = &focus->variant->target->design;
+
+    add_maxima(summary, arena);
+    add_other_pools(summary, arena);
+    add_unstated(summary, arena);
+    ha_capacity_add_outage(summary, arena);
+    if (d->planned == focus && !d->is_new && (d->n == 1 || d->order == NULL)) {
+        const struct ha_growth *g = d->n == 1 ? d->growth : NULL;
+        const char *text = uneven_words(arena, d, focus->schedule.period->load);
+
+        /* The chart of a growth draws the count of every load. */
+        for (uint32_t i = 1; g != NULL && i < g->n_points && text == NULL; i++) {
+            text = uneven_words(arena, d, &g->point[i]);
+        }
+        ha_line_add_both(summary, HA_IN_HEAD, g != NULL ? text : NULL, text);
+    }
+    add_luck(summary, arena);
+    if (d->chosen != NULL) {
+        add_drawbacks(summary, arena);
+    }
+    add_eviction(summary, arena);
+    ha_line_add(summary, HA_LABEL_WARNING,
+                ha_stuck_words(arena, &today->fleet, &today->reserves));
+    ha_line_add(summary, HA_LABEL_WARNING, ha_down_words(arena, &today->fleet));
+    ha_line_add(summary, HA_LABEL_WARNING,
+                ha_control_loss_words(arena, &today->reserves.standing));
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        const struct ha_note_tag *tag = &design->warning_tag[i];
+        const char *text = TEXT("%s.", ha_brief_warning(design, i));
+
+        ha_line_add_both(summary,
+                         tag->is_unread_cluster ? HA_IN_HEAD : HA_LABEL_WARNING,
+                         tag->kind != HA_NOTE_REMARK ? text : NULL, text);
+    }
+}

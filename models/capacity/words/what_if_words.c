@@ -1,0 +1,372 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Writes the headline of a decision on capacity, and its title for a slide.
+ *
+ * The headline of a what-if sets the rows against each other, with counts and prices.
+ * What today's nodes do, and how to get from them to the chosen row, follows in other
+ * lines (capacity_lines.c).
+ */
+#include <math.h>
+#include <string.h>
+
+#include "models/capacity/words/capacity_summary.h"
+#include "models/text/printable.h"
+#include "sim/check.h"
+
+#define MOST_TITLE_BYTES 130 /* fit into two lines of a slide */
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+/* Each ends a sentence about the nodes of a row. */
+static const char *const objections[] = {
+    [HA_NODES_RISK_OUTAGE] = "would not prevent an outage",
+    [HA_NODES_LACK_CPU] = "may buy too little CPU",
+    [HA_NODES_LACK_MEMORY] = "may buy too little memory",
+    [HA_NODES_EMPTY_POOL] = "would leave a pool without nodes",
+    [HA_NODES_LOSE_ZONE] = "would give up a zone"};
+
+/* ---- parts of sentences ---- */
+
+/* Returns "40 virtual clusters need", or "you need" if the load goes without saying. */
+static const char *need_words(struct sim_arena *arena,
+                              const struct ha_capacity_decision *d)
+{
+    const struct ha_capacity *c = d->row->c;
+    const char *when =
+        d->growth != NULL && d->growth->wish.monthly_frac > 0 ? "in a year, " : "";
+
+    if (c->today.n_wanted < 2 || c->n_tenants != d->row[d->n - 1].c->n_tenants) {
+        return TEXT("%syou need", when);
+    }
+    return TEXT("%s%s need", when, ha_tenants_words(arena, &c->today, c->n_tenants));
+}
+
+/* Says what a row's count is for. A drain can need more nodes than a zone outage. */
+static const char *purpose_words(struct sim_arena *arena,
+                                 const struct ha_capacity_decision *d,
+                                 const struct ha_alternative *row, bool is_tolerant)
+{
+    const struct ha_capacity *c = row->c;
+    bool is_drain = false;
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        is_drain |= ha_capacity_setting(c, i) == HA_RESERVE_NODE &&
+                    c->limit[HA_RESERVE_NODE][i].is_drain;
+    }
+    return TEXT("to %s %s%s%s", is_tolerant ? "tolerate" : "have headroom for",
+                is_drain && c->today.n_spare == 1 ? "a node drain or " : "",
+                ha_aim_words(arena, &c->today, d->aim),
+                ha_counted_part(row, &row->size).n >
+                        ha_counted_part(row, ha_capacity_advised(c)).n
+                    ? " and keep the pools' minimum sizes"
+                    : "");
+}
+
+/* Returns the nodes that a row counts, with their price. */
+static const char *nodes_words(struct sim_arena *arena,
+                               const struct ha_alternative *row)
+{
+    const struct ha_nodes_needed part = ha_counted_part(row, &row->size);
+
+    if (row->size.n == 0) {
+        return part.is_over_limit ? "over 5,000 nodes are needed"
+                                  : "no number of nodes is enough";
+    }
+    return ha_nodes_words(arena, &part);
+}
+
+/* Returns " in the pool apps" if the rows count only some nodes, and otherwise "". */
+static const char *subject_words(struct sim_arena *arena,
+                                 const struct ha_capacity_summary *summary)
+{
+    return summary->subject != NULL ? TEXT(" in %s", summary->subject) : "";
+}
+
+const char *ha_autoscaled_words(struct sim_arena *arena,
+                                const struct ha_alternative *row)
+{
+    const struct ha_capacity *first = row->point != NULL ? row->point : row->c;
+    const uint32_t n = row->point != NULL ? row->variant->growth->n_points : 1;
+
+    for (const struct ha_capacity *c = first; c < first + n; c++) {
+        const char *when =
+            row->schedule.has_months
+                ? TEXT("from month %td, ", c - first)
+                : TEXT("with %s, ", ha_tenants_words(arena, &c->today, c->n_tenants));
+        const char *pools = ha_pools_name(arena, c->pools, c->left_to_autoscaler);
+        const bool passes = c->autoscaled != HA_RESERVE_FIT;
+
+        if (passes || pools != NULL) {
+            return TEXT("%spods%s wait for new nodes after %s%s", c > first ? when : "",
+                        pools != NULL && ha_pools_count_leaders(c->pools) > 1
+                            ? TEXT(" in %s", pools)
+                            : "",
+                        ha_reserve_failure(arena, &c->today,
+                                           passes ? c->autoscaled : ha_capacity_top(c)),
+                        ha_kept_free_words(arena, c->today.margin_frac));
+        }
+    }
+    return NULL;
+}
+
+/* Returns the cheapest row, or else the dearest, other than `except`. */
+static const struct ha_alternative *extreme_of(const struct ha_capacity_decision *d,
+                                               bool is_cheapest,
+                                               const struct ha_alternative *except)
+{
+    const struct ha_alternative *found = NULL;
+
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        if (row != except &&
+            (found == NULL || ha_alternative_is_cheaper(row, found) == is_cheapest)) {
+            found = row;
+        }
+    }
+    return found;
+}
+
+/* In a cluster without a design, pods that cannot move do not mark the count. A design
+ * is drilled with only one node out. */
+static bool tolerates(const struct ha_alternative *row)
+{
+    return row->size.is_tolerant &&
+           (row->c->today.n_wanted > 0 ? row->c->today.n_spare == 1
+                                       : !row->c->today.has_stops);
+}
+
+/* ---- the headline ---- */
+
+/* Says what the chosen row needs or, if the cost of twelve months chooses, costs. */
+static const char *chosen_words(struct sim_arena *arena,
+                                const struct ha_capacity_summary *summary)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *row = d->chosen;
+    const struct ha_nodes_needed own =
+        ha_counted_part(row, &row->schedule.period->size);
+
+    if (row->usd_year > 0) {
+        return TEXT(
+            "over 12 months, you pay %s%s",
+            ha_price_words(arena, row->schedule.usd_year, row->size.is_price_estimate),
+            summary->subject != NULL ? " for all pools" : "");
+    }
+    if (row->schedule.n_orders == 0 && row->c->autoscaled == HA_RESERVE_FIT &&
+        own.usd_month + 0.5 < ha_counted_part(row, &row->size).usd_month) {
+        return TEXT("%s %s are enough", row->c->today.whose,
+                    ha_nodes_words(arena, &own));
+    }
+    return TEXT("%s %s", need_words(arena, d), nodes_words(arena, row));
+}
+
+/* Gives the figure by which another row is compared. Today's nodes may cost more. */
+static const char *rival_words(struct sim_arena *arena,
+                               const struct ha_alternative *row)
+{
+    if (row->usd_year > 0) {
+        return TEXT("%s%s",
+                    row->schedule.usd_year > row->usd_year + 1 ? "at least " : "",
+                    ha_price_words(arena, row->usd_year, row->size.is_price_estimate));
+    }
+    return nodes_words(arena, row);
+}
+
+/* The headline of a new cluster without a what-if. */
+static struct ha_capacity_words new_words(struct sim_arena *arena,
+                                          const struct ha_capacity_decision *d)
+{
+    const struct ha_alternative *row = d->focus;
+    const char *purpose = purpose_words(arena, d, row, tolerates(row));
+
+    if (d->order == NULL || row->size.n == 0) {
+        return (struct ha_capacity_words){
+            false, "No such cluster holds this load",
+            TEXT("%s %s.", nodes_words(arena, row), purpose)};
+    }
+    return (struct ha_capacity_words){
+        d->verdict.miss == HA_MISSES_NOTHING,
+        TEXT("You need %s%s", ha_nodes_words(arena, d->order),
+             row->schedule.n_orders > 1 ? " at first" : ""),
+        TEXT("it takes that many %s.", purpose)};
+}
+
+static struct ha_capacity_words
+cheapest_words(struct sim_arena *arena, const struct ha_capacity_summary *summary)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *row = d->chosen;
+    const bool stays = row == d->focus && !d->is_new;
+    const struct ha_alternative *rival = stays || d->is_new || d->focus->size.n == 0
+                                             ? extreme_of(d, true, row)
+                                             : d->focus;
+    const char *objection = objections[d->choice.objection[rival - d->row]];
+    const char *verb = d->question.varies_type && !d->is_new ? "Switch to" : "Use";
+    const char *lead = TEXT("%s %s%s", stays ? "Keep" : verb, row->name,
+                            subject_words(arena, summary));
+    const char *need = TEXT("%s %s", chosen_words(arena, summary),
+                            purpose_words(arena, d, row, tolerates(row)));
+    const char *other = TEXT(", against %s with %s", rival_words(arena, rival),
+                             ha_short(rival->name, 48).s);
+
+    /* The schedule may keep other nodes than the least, by which rows are compared. */
+    if (row->usd_year > 0 && fabs(row->schedule.usd_year - row->usd_year) > 0.005) {
+        need = TEXT("%s. With exactly the counted nodes, it would be %s", need,
+                    ha_price_words(arena, row->usd_year, row->size.is_price_estimate));
+    }
+    if (rival->size.n > 0 && (ha_alternative_cents(rival) < ha_alternative_cents(row) ||
+                              (rival->is_current && objection != NULL &&
+                               ha_stranded_words(arena, rival->c) == NULL))) {
+        other = TEXT("; %s %s", ha_short(rival->name, 48).s,
+                     objection != NULL ? objection : "would save too little");
+    } else if (rival->size.n == 0 ||
+               (row->usd_year == 0 && ha_counted_part(rival, &rival->size).usd_month <=
+                                          ha_counted_part(row, &row->size).usd_month)) {
+        other = ""; /* Its price is no reason: there is a tie, or other pools decide. */
+    }
+    return (struct ha_capacity_words){d->focus->lacking == NULL, lead,
+                                      TEXT("%s%s.", need, other)};
+}
+
+static struct ha_capacity_words counts_words(struct sim_arena *arena,
+                                             const struct ha_capacity_summary *summary)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *cheapest = extreme_of(d, true, NULL);
+    const struct ha_alternative *dearest = extreme_of(d, false, cheapest);
+    const char *list = NULL;
+    uint32_t least = UINT32_MAX;
+    uint32_t most = 0;
+    bool is_tolerant = true;
+
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        const uint32_t n = ha_counted_part(row, &row->size).n;
+
+        if (n > 0) {
+            least = n < least ? n : least;
+            most = n > most ? n : most;
+            is_tolerant &= tolerates(row);
+        }
+        if (row == cheapest || row == dearest) {
+            ha_list_append(
+                arena, &list, "; ",
+                TEXT("%s with %s", nodes_words(arena, row), ha_short(row->name, 48).s));
+        }
+    }
+    const char *lead = TEXT(
+        "%s %s%s%s %s", need_words(arena, d), least < most ? TEXT("%u to ", least) : "",
+        ha_counted(arena, most, "node"), subject_words(arena, summary),
+        purpose_words(arena, d, dearest->size.n > 0 ? dearest : cheapest, is_tolerant));
+
+    return (struct ha_capacity_words){d->verdict.miss == HA_MISSES_NOTHING,
+                                      ha_capital(arena, lead), TEXT("%s.", list)};
+}
+
+/* Names the cheapest row that is enough, and says why the largest of the others is
+ * not. */
+static struct ha_capacity_words enough_words(struct sim_arena *arena,
+                                             struct ha_capacity_summary *summary)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *told = d->lacking != NULL ? d->lacking : d->chosen;
+
+    SIM_CHECK(told != NULL);
+    summary->told = told;
+    struct ha_standing s = (told->lacking != NULL ? told->lacking : told->c)->today;
+
+    s.whose = d->is_new ? "the" : s.whose;
+    struct ha_capacity_words words = ha_standing_words(arena, &s);
+
+    if (summary->subject != NULL && told->lacking != NULL &&
+        ha_capacity_is_short(told->lacking)) {
+        words.reason = ha_short_pool_words(arena, told->lacking);
+    }
+    if (d->chosen == NULL) {
+        words.lead =
+            TEXT("%s with %s%s", words.lead, told->name, subject_words(arena, summary));
+        return words;
+    }
+    words.lead = TEXT("There is enough headroom with %s, on %s%s", d->chosen->name,
+                      nodes_words(arena, d->chosen), subject_words(arena, summary));
+    if (told != d->chosen) {
+        words.lead = TEXT("%s, but not with %s", words.lead, told->name);
+    }
+    return words;
+}
+
+/* A title leaves out what the slide's picture shows anyway. The reason of a headline
+ * that chooses no row only lists the rows. */
+static void set_title(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_capacity_words *words = &summary->headline;
+    const char *reason = words->reason;
+
+    if (d->n == 1 && d->saving != NULL && d->order == NULL && d->unread == NULL) {
+        summary->title =
+            TEXT("%s would be enough%s", ha_counted(arena, d->saving->n, "node"),
+                 ha_price_change_words(arena, d->focus->c, NULL, d->saving));
+        summary->subtitle = ha_capital(arena, reason);
+    } else if (d->n > 1 && d->chosen == NULL && summary->told == NULL) {
+        /* The lead holds only for the rows that have a count. */
+        summary->title =
+            extreme_of(d, false, NULL)->size.n > 0 || d->unread != NULL ||
+                    d->choice.outcome >= HA_CHOICE_RESTS_ON_SITE
+                ? words->lead
+                : ha_capital(arena, TEXT("%.*s", (int)strlen(reason) - 1, reason));
+    } else if (strlen(words->lead) + strlen(reason) > MOST_TITLE_BYTES) {
+        summary->title = words->lead;
+        summary->subtitle = ha_capital(arena, reason);
+    } else {
+        summary->title = TEXT("%s: %.*s", words->lead, (int)strlen(reason) - 1, reason);
+    }
+}
+
+/* Does --survive ask for more than any row's zones allow? */
+static bool lacks_second_zone(const struct ha_capacity_decision *d)
+{
+    return d->focus->variant->request.survive > ha_capacity_top(d->focus->c) &&
+           extreme_of(d, true, NULL)->size.n == 0;
+}
+
+void ha_capacity_word(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+
+    if (d->unread != NULL) {
+        summary->headline =
+            (struct ha_capacity_words){false, "Undecided", TEXT("%s.", d->unread)};
+    } else if (lacks_second_zone(d)) {
+        summary->headline = (struct ha_capacity_words){
+            false, "Not zone-tolerant",
+            "all nodes are in one zone, so the counts cover only node failures."};
+        summary->told = d->focus;
+    } else if (d->verdict.doubt != HA_DOUBTS_NOTHING) {
+        summary->headline = (struct ha_capacity_words){
+            false, "Undecided", "the input does not say how full the nodes are."};
+        summary->told = d->focus;
+    } else if (d->n == 1 || extreme_of(d, true, NULL)->size.n == 0 ||
+               (d->question.ask == HA_ASK_COUNTS &&
+                !ha_capacity_is_short(d->deciding) &&
+                ha_stranded_words(arena, d->focus->c) != NULL)) {
+        summary->headline =
+            d->is_new && d->focus->c->misfit == NULL ? new_words(arena, d)
+            : d->growth != NULL                      ? ha_growth_words(arena, d->growth)
+                                : ha_capacity_words(arena, d->focus->c, "");
+        summary->told = d->focus;
+    } else if (d->question.ask == HA_ASK_ENOUGH) {
+        summary->headline = enough_words(arena, summary);
+    } else {
+        summary->headline = d->chosen != NULL ? cheapest_words(arena, summary)
+                                              : counts_words(arena, summary);
+    }
+    const char *waiting = summary->told != NULL && !d->is_new
+                              ? ha_autoscaled_words(arena, summary->told)
+                              : NULL;
+
+    if (summary->headline.is_good && waiting != NULL) {
+        summary->headline.lead =
+            TEXT("%s, but only with the autoscaler", summary->headline.lead);
+        summary->headline.reason = TEXT("%s.", waiting);
+    }
+    set_title(summary, arena);
+}

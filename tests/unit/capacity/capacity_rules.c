@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The choice and the verdict of a question on capacity, on given figures. */
+#include <criterion/criterion.h>
+
+#include "models/capacity/decision/capacity_choice.h"
+#include "models/capacity/decision/capacity_verdict.h"
+
+#define N 3
+
+/* Nodes, zones, dollars a month, and what that count achieves. */
+#define GRADED(n, zones, usd, as)                                                      \
+    .n_nodes = (n), .n_zones = (zones), .cents = 100 * (usd), .grade = HA_COUNT_##as
+#define NEEDS(n, zones, usd) GRADED(n, zones, usd, TOLERATES)
+#define TODAY                NEEDS(9, 3, 900), .is_current = true
+#define CHEAP                NEEDS(6, 3, 600)
+
+struct row {
+    const char *what;
+    enum ha_nodes_outcome outcome;
+    uint32_t row;
+    struct ha_nodes_offer offer[N]; /* The first is the one to beat. */
+};
+
+static void check(struct ha_nodes_contest c, const struct row *rows, size_t n)
+{
+    for (const struct row *row = rows; row < rows + n; row++) {
+        for (c.n = 0; c.n < N && row->offer[c.n].n_zones > 0; c.n++) {
+            c.offer[c.n] = row->offer[c.n];
+        }
+        c.cents_to_beat = c.offer->cents;
+        const struct ha_nodes_choice choice = ha_nodes_choose(&c);
+
+        cr_expect_eq(choice.outcome, row->outcome, "%s", row->what);
+        cr_expect_eq(choice.row, row->row, "%s", row->what);
+    }
+}
+
+Test(capacity_rules, the_cheapest_type_wins)
+{
+    static const struct row rows[] = {
+        {"saves 1%", HA_CHOICE_MADE, 0, {{TODAY}, {NEEDS(6, 3, 891)}}},
+        {"saves 3%", HA_CHOICE_MADE, 1, {{TODAY}, {NEEDS(6, 3, 873)}}},
+        {"fewer nodes", HA_CHOICE_MADE, 2, {{TODAY}, {CHEAP}, {NEEDS(3, 3, 600)}}},
+        {"luck", HA_CHOICE_MADE, 0, {{GRADED(3, 3, 300, HAS_ROOM)}, {CHEAP}}},
+        {"the only count", HA_CHOICE_MADE, 1, {{GRADED(0, 3, 0, NONE)}, {CHEAP}}},
+        {"no count",
+         HA_CHOICE_NONE_WORKS,
+         0,
+         {{GRADED(0, 3, 0, NONE)}, {GRADED(0, 3, 0, NONE)}}},
+        {"a guessed price",
+         HA_CHOICE_RESTS_ON_GUESS,
+         0,
+         {{TODAY, .is_price_guess = true}, {CHEAP}}},
+        {"a guessed size",
+         HA_CHOICE_RESTS_ON_GUESS,
+         1,
+         {{TODAY}, {CHEAP, .is_size_guess = true}}},
+        {"an unknown load",
+         HA_CHOICE_RESTS_ON_LOAD,
+         1,
+         {{TODAY}, {CHEAP, .shrinks_unseen = true}}}};
+
+    check((struct ha_nodes_contest){HA_ASK_CHEAPEST, .varies_type = true}, rows,
+          sizeof(rows) / sizeof(*rows));
+}
+
+Test(capacity_rules, zones_win_by_price_or_tolerance)
+{
+    static const struct row rows[] = {
+        {"a majority", HA_CHOICE_MADE, 1, {{GRADED(4, 2, 400, LACKS_ZONES)}, {CHEAP}}},
+        {"equal guesses",
+         HA_CHOICE_MADE,
+         1,
+         {{TODAY, .is_price_guess = true}, {NEEDS(8, 4, 800), .is_price_guess = true}}},
+        {"a site",
+         HA_CHOICE_RESTS_ON_SITE,
+         1,
+         {{TODAY, .has_sites = true}, {NEEDS(8, 4, 800)}}}};
+
+    check((struct ha_nodes_contest){.ask = HA_ASK_CHEAPEST}, rows,
+          sizeof(rows) / sizeof(*rows));
+}
+
+Test(capacity_rules, the_smallest_sufficient_cluster_wins)
+{
+    static const struct row rows[] = {
+        {"smaller", HA_CHOICE_MADE, 0, {{CHEAP}, {TODAY}}},
+        {"too small", HA_CHOICE_MADE, 1, {{CHEAP, .is_short = true}, {TODAY}}},
+        {"autoscaled", HA_CHOICE_MADE, 1, {{CHEAP, .needs_autoscaler = true}, {TODAY}}},
+        {"an empty pool", HA_CHOICE_MADE, 1, {{CHEAP, .empties = 2}, {TODAY}}},
+        {"a tie", HA_CHOICE_MADE, 1, {{NEEDS(9, 3, 900)}, {TODAY}}},
+        {"none",
+         HA_CHOICE_NONE_WORKS,
+         0,
+         {{CHEAP, .is_short = true}, {TODAY, .is_short = true}}}};
+
+    check((struct ha_nodes_contest){.ask = HA_ASK_ENOUGH}, rows,
+          sizeof(rows) / sizeof(*rows));
+}
+
+Test(capacity_rules, an_objection_keeps_the_current_row)
+{
+    static const struct {
+        enum ha_nodes_objection objection;
+        struct ha_nodes_offer offer;
+    } rows[] = {{HA_NODES_RISK_OUTAGE, {GRADED(6, 3, 600, HAS_ROOM)}},
+                {HA_NODES_RISK_OUTAGE, {NEEDS(6, 2, 600), .loses_control = true}},
+                {HA_NODES_LACK_CPU, {CHEAP, .lacks_cpu = true}},
+                {HA_NODES_LACK_MEMORY, {CHEAP, .lacks_memory = true}},
+                {HA_NODES_EMPTY_POOL, {CHEAP, .empties = 1}},
+                {HA_NODES_LOSE_ZONE, {NEEDS(6, 2, 600)}}};
+
+    for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+        const struct ha_nodes_choice choice = ha_nodes_choose(
+            &(struct ha_nodes_contest){.ask = HA_ASK_CHEAPEST,
+                                       .n = 2,
+                                       .offer = {{TODAY}, rows[i].offer},
+                                       .cents_to_beat = 90000,
+                                       .ignores_zones = true});
+
+        cr_expect_eq(choice.row, 0, "row %zu", i);
+        cr_expect_eq(choice.objection[1], rows[i].objection, "row %zu", i);
+    }
+}
+
+Test(capacity_rules, the_verdict_has_one_miss_and_one_doubt)
+{
+    static const struct {
+        struct ha_capacity_evidence evidence;
+        struct ha_capacity_verdict verdict;
+    } rows[] = {
+        {{.has_count = true}, {.miss = HA_MISSES_NOTHING}},
+        {{.has_count = true, .has_shortage = true}, {.miss = HA_MISSES_HEADROOM}},
+        {{.keeps_shortage = true}, {.miss = HA_MISSES_HEADROOM}},
+        {{.sizes_new_cluster = true}, {.miss = HA_MISSES_ANY_COUNT}},
+        {{.sizes_new_cluster = true, .has_count = true, .has_shortage = true},
+         {.miss = HA_MISSES_NOTHING}},
+        {{.is_load_unknown = true}, {.doubt = HA_DOUBTS_LOAD}},
+        {{.is_load_unknown = true, .is_unread = true}, {.doubt = HA_DOUBTS_NODES}},
+        {{.has_shortage = true, .is_unread = true},
+         {HA_MISSES_HEADROOM, HA_DOUBTS_NODES}}};
+
+    for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+        const struct ha_capacity_verdict verdict = ha_capacity_judge(rows[i].evidence);
+
+        cr_expect_eq(verdict.miss, rows[i].verdict.miss, "row %zu", i);
+        cr_expect_eq(verdict.doubt, rows[i].verdict.doubt, "row %zu", i);
+    }
+}
