@@ -75,14 +75,28 @@ struct series {
     uint32_t n_today; /* The nodes of its pool. */
 };
 
-static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
-                                      const struct ha_capacity *c)
+/* A count is for equal zones. If the plan gets by with fewer nodes, and without an
+ * autoscaler, the line follows the plan. */
+static const struct ha_nodes_needed *
+drawn_size(const struct drawing *d, struct series s, const struct ha_capacity *c)
 {
-    struct ha_nodes_needed size =
-        d->decision->n > 1
-            ? ha_counted_part(&d->decision->row[s.index], ha_capacity_least(c))
-            : c->needed[d->g->aim];
+    const struct ha_nodes_needed *count = &c->needed[d->g->aim];
+    const uint64_t pools = d->has_pools ? HA_BIT_OF(s.index) : HA_ALL_POOLS;
 
+    if (c->order.n == 0 || (c->left_to_autoscaler & pools) != 0) {
+        return count;
+    }
+    const uint32_t n_planned = ha_pools_total(c->pools, c->order.pool, pools).n_nodes;
+
+    return n_planned < ha_pools_total(c->pools, count->pool, pools).n_nodes ? &c->order
+                                                                            : count;
+}
+
+/* Returns the part of a size that a line shows. */
+static struct ha_nodes_needed part_of(const struct drawing *d, struct series s,
+                                      const struct ha_capacity *c,
+                                      struct ha_nodes_needed size)
+{
     if (d->has_pools && size.n > 0) {
         size.n = ha_pools_total(c->pools, size.pool, HA_BIT_OF(s.index)).n_nodes;
         size.usd_month = 0;
@@ -90,6 +104,17 @@ static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
         size.is_tolerant |= c->today.n_wanted == 0 && !size.pool[s.index].is_stranded;
     }
     return size;
+}
+
+static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
+                                      const struct ha_capacity *c)
+{
+    struct ha_nodes_needed size =
+        d->decision->n > 1
+            ? ha_counted_part(&d->decision->row[s.index], ha_capacity_least(c))
+            : *drawn_size(d, s, c);
+
+    return part_of(d, s, c, size);
 }
 
 /* A label has one line, so that its neighbours do not push it far from its height. It
@@ -107,6 +132,23 @@ static struct ha_name label_words(const struct drawing *d, struct series s,
                       end.is_tolerant ? "" : "*",
                       has_first ? plot_words("%u to ", n_first).s : "", end.n,
                       !is_phone && (d->has_pools || d->has_costs) ? rest.s : "");
+}
+
+/* Draws a step up to the load `to`. Today's uneven zones may run out within it. */
+static void put_step(struct drawing *d, struct series s, const struct ha_capacity *c,
+                     uint32_t to)
+{
+    const struct ha_nodes_needed *count = &c->needed[d->g->aim];
+    const uint32_t most = d->g->most_tenants[d->g->aim];
+    struct ha_nodes_needed size = size_at(d, s, c);
+
+    put_point(d, c->n_tenants, c->n_tenants, size);
+    if (drawn_size(d, s, c) != count && c->n_tenants <= most && most < to) {
+        put_point(d, most, most, size);
+        size = part_of(d, s, c, *count);
+        put_point(d, most + 1, most + 1, size);
+    }
+    put_point(d, to, to, size);
 }
 
 /* With all steps, each has its first and its last count. */
@@ -134,8 +176,7 @@ static void put_line(struct drawing *d, struct series s)
         const uint32_t to =
             c + 1 < g->step + g->n_steps ? c[1].n_tenants - 1 : last->n_tenants;
 
-        put_point(d, c->n_tenants, c->n_tenants, size_at(d, s, c));
-        put_point(d, to, to, size_at(d, s, c));
+        put_step(d, s, c, to);
     }
     for (uint32_t i = 0; !d->has_steps && i < g->n_points; i++) {
         put_point(d, d->has_months ? i : s.point[i].n_tenants, s.point[i].n_tenants,

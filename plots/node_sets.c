@@ -55,7 +55,12 @@ static struct plot_cell name_cell(const struct table *t, const struct ha_node_se
         const bool saves = s->size == t->summary->decision->saving &&
                            s->sum.n_nodes < s[-1].sum.n_nodes;
 
-        cell.note = saves ? "possible saving" : "computed size";
+        const struct ha_capacity *c = t->summary->decision->focus->c;
+        const bool is_required =
+            s->size == ha_capacity_advised(c) && c->left_to_autoscaler != 0;
+
+        cell.note = is_required ? "required count" : "computed size";
+        cell.note = saves ? "possible saving" : cell.note;
     }
     cell.note = s->size != NULL && s->size->n == 0 ? NULL : cell.note;
     if (n_lines < 2 && cell.note != NULL) {

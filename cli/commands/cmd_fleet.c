@@ -260,6 +260,7 @@ int cmd_fleet(int argc, char **argv)
 {
     struct asked a = {.designs.input.is_whole = true,
                       .designs.input.cluster.counts_nodes = true,
+                      .designs.input.cluster.asks_for_capacity = true,
                       .designs.may_not_fit = true,
                       .designs.is_about_capacity = true,
                       .effort = cli_effort_default()};

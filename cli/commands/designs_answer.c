@@ -233,6 +233,7 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
         a->designs.input.cluster.counts_nodes = a->answer_cluster != NULL;
         a->designs.input.cluster.counts_tenants =
             a->fleet.tenants != NULL && a->fleet.running == NULL;
+        a->designs.input.cluster.asks_for_capacity = cli_fleet_is_asked(&a->fleet);
         a->designs.input.cluster.needs_design = true;
         code = cli_cluster_settle(&a->designs.input, &a->designs.words, a->argv);
     }

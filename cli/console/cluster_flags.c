@@ -2,7 +2,8 @@
 /*
  * Checks the flags that describe a cluster, and turns them into input. Alone they
  * become the text of a file (cluster_text.c). Beside a design's files, a load or zones
- * become settings. A refusal prints the user's command line with the flags corrected.
+ * become settings, and so does the type of nodes whose size a file omits. A refusal
+ * prints the user's command line with the flags corrected.
  *
  * The text is kept in memory, and is read like the last file of -f. So the flags cannot
  * give another answer than the file that `nines import` prints for them.
@@ -27,6 +28,7 @@
 #include "models/text/source_line.h"
 #include "models/text/units.h"
 #include "cli/console/cluster_text.h"
+#include "models/capacity/pools/assumed_sizes.h"
 
 #define MOST_MACHINES 99 /* of a kind: ControlPlane */
 #define CLUSTER_FLAGS "--control-plane|--nodes|--node-type|--zones|--usage|--requests"
@@ -144,42 +146,66 @@ static void check_flags(struct sim_arena *arena, struct cli_cluster *c, bool is_
 
 /* ---- beside files ---- */
 
-/* Returns the settings that ask the flags' question about the nodes of a file. They
- * count the nodes of one zone, so the file is loaded to find its zones. An installer's
- * machines are a host cluster if the design is in another file. */
-static const char *what_if(struct sim_arena *arena, const struct cli_cluster *c,
-                           const struct cli_list *files, const char *command)
+/* What the flags must know about the nodes of a file. */
+struct given_nodes {
+    uint32_t n_zones; /* 0 if the file cannot be loaded */
+    bool lack_size;
+    const char *of_machines; /* the flags for a control plane's own machines, or NULL */
+};
+
+/* An installer's machines are a host cluster if the question is about capacity, or if
+ * the design is in another file. */
+static struct given_nodes look_at_nodes(struct sim_arena *arena,
+                                        const struct cli_cluster *c,
+                                        const struct cli_list *files,
+                                        const char *command)
 {
     const char *file = cli_file_of_nodes(files);
     const struct ha_design_request request = {
         .n_files = 1,
         .file = &file,
-        .prefers_host = c->counts_tenants || cli_file_of_design(files, true) != NULL};
+        .may_not_fit = true,
+        .prefers_host = c->asks_for_capacity || c->plane != NULL ||
+                        cli_file_of_design(files, true) != NULL};
     ha_fault_listener *listener = ha_fault_listen(NULL);
-    uint32_t n_zones = cli_count_of(c->zones, CLI_MOST_ZONES);
-    const char *of_machines = NULL;
+    struct given_nodes nodes = {0};
     struct ha_design design;
 
     if (ha_design_load(&request, &design, &(struct sim_err){0}) == 0) {
-        n_zones = n_zones > 0 ? n_zones : design.host.workers.n_zones;
+        nodes.n_zones = design.host.workers.n_zones;
         if (design.host.is_dedicated) {
-            of_machines = cli_plane_what_if(arena, c, &design, command);
+            nodes.of_machines = cli_plane_what_if(arena, c, &design, command);
+        } else {
+            nodes.lack_size =
+                ha_assumed_size(arena, &design, HA_SIZE_MACHINE).amount != NULL;
         }
         ha_design_release(&design);
     }
     ha_fault_listen(listener);
-    if (of_machines != NULL) {
-        return of_machines;
-    }
-    n_zones = n_zones > 0 ? n_zones : HA_USUAL_ZONES;
+    return nodes;
+}
 
+/* Returns the settings that ask the flags' question about the nodes of a file. They
+ * count the nodes of one zone. */
+static const char *what_if(struct sim_arena *arena, const struct cli_cluster *c,
+                           struct given_nodes nodes)
+{
+    uint32_t n_zones = cli_count_of(c->zones, CLI_MOST_ZONES);
+
+    if (nodes.of_machines != NULL) {
+        return nodes.of_machines;
+    }
+    if (n_zones == 0) {
+        n_zones = nodes.n_zones > 0 ? nodes.n_zones : HA_USUAL_ZONES;
+    }
     const uint32_t each =
         (cli_count_of(c->nodes, HA_MOST_NODES) + n_zones - 1) / n_zones;
+    const char *type =
+        nodes.lack_size ? " --node-type " : " --set host.whatIf.nodeType=";
 
     return TEXT("%s%s%s%s", flag(arena, " --set host.whatIf.zones=", c->zones),
                 each > 0 ? TEXT(" --set host.whatIf.nodes=%u", each) : "",
-                flag(arena, " --set host.whatIf.nodeType=", c->type),
-                load_flags(arena, c));
+                flag(arena, type, c->type), load_flags(arena, c));
 }
 
 /* ---- a stated load ---- */
@@ -269,7 +295,7 @@ static int refuse_nodes(struct sim_arena *arena, const struct cli_cluster *c,
     }
     return refuse(arena, err, argv,
                   TEXT("%s%s", flag(arena, " --control-plane ", c->plane),
-                       what_if(arena, c, files, argv[0])));
+                       what_if(arena, c, look_at_nodes(arena, c, files, argv[0]))));
 }
 
 void cli_cluster_write(struct cli_input *input, const char *name)
@@ -345,6 +371,24 @@ static bool is_new_cluster(const struct cli_cluster *c, const struct cli_list *f
            cli_file_of_design(files, true) != NULL;
 }
 
+/* Beside a file that omits the size of its nodes, --node-type alone is that size. */
+static void give_real_size(struct cli_input *input, const struct cli_list *files,
+                           const char *command, struct sim_err *err)
+{
+    struct cli_cluster *c = &input->cluster;
+    struct sim_arena *arena = &input->texts;
+    const bool is_alone = c->nodes == NULL && c->zones == NULL;
+
+    if (c->type == NULL || !is_alone || cli_file_of_nodes(files) == NULL) {
+        return;
+    }
+    check_flags(arena, c, false, err);
+    if (err->code == 0 && look_at_nodes(arena, c, files, command).lack_size) {
+        cli_list_add(&input->sets, TEXT("host.nodeType=%s", c->type));
+        c->type = NULL;
+    }
+}
+
 static int settle(struct cli_input *input, const struct cli_list *files, char **argv)
 {
     struct cli_cluster *c = &input->cluster;
@@ -356,6 +400,7 @@ static int settle(struct cli_input *input, const struct cli_list *files, char **
     if (c->plane != NULL) {
         cli_plane_check(arena, c, cli_file_of_design(files, false), &err);
     }
+    give_real_size(input, files, argv[0], &err);
     const bool has_machines = cli_plane_has_machines(c);
     const bool has_size = c->nodes != NULL || c->type != NULL;
     const bool has_design = files->n > 0 || c->plane != NULL || c->needs_design;

@@ -87,7 +87,7 @@ const char *cli_merged_load(struct sim_arena *arena, const struct cli_list *give
 
             if (!has_key(later, entry)) {
                 kept = TEXT("%s,%.*s%s", kept, (int)(unit - entry), entry,
-                            ha_is_loose_gib(unit) ? "Gi" : unit);
+                            ha_binary_unit(unit));
             }
         }
         later = TEXT("%s%s", kept, later);

@@ -18,7 +18,7 @@
 bool cli_fleet_is_asked(const struct cli_fleet_flags *flags)
 {
     return flags->tenants != NULL || flags->running != NULL || flags->workloads.n > 0 ||
-           flags->node_sizes != NULL || flags->growth != NULL;
+           flags->node_sizes != NULL || flags->growth != NULL || flags->pool != NULL;
 }
 
 bool cli_fleet_default_tenants(struct cli_fleet_flags *flags, struct sim_arena *arena,
@@ -126,12 +126,39 @@ static int read_growth(struct cli_fleet_flags *flags, struct sim_err *err)
     return 0;
 }
 
+static int add_margin(const char *margin, struct sim_arena *arena,
+                      struct cli_list *sets, struct sim_err *err)
+{
+    if (!ha_margin_read(margin, &(double){0})) {
+        return refuse(err, "--margin", margin, "a percentage from 0% to 90%", "20%");
+    }
+    cli_list_add(sets, sim_arena_printf(arena, "host.margin=%s", margin));
+    return 0;
+}
+
+/* A name that --set would take apart, or would read as no value, is no pool's. */
+static int add_pool(const char *pool, struct sim_arena *arena, struct cli_list *sets,
+                    struct sim_err *err)
+{
+    if (*pool == '\0' || strpbrk(pool, ",={}\\") != NULL || strcmp(pool, "null") == 0) {
+        return refuse(err, "--pool", pool, "the name of one node pool", "gpu");
+    }
+    cli_list_add(sets, sim_arena_printf(arena, "host.whatIf.pool=%s", pool));
+    return 0;
+}
+
 int cli_fleet_settle(struct cli_fleet_flags *flags, struct sim_arena *arena,
                      struct cli_list *sets, struct sim_err *err)
 {
     flags->workload = cli_merged_load(arena, &flags->workloads);
     int rc = add_settings(flags, arena, sets, err);
 
+    if (rc == 0 && flags->margin != NULL) {
+        rc = add_margin(flags->margin, arena, sets, err);
+    }
+    if (rc == 0 && flags->pool != NULL) {
+        rc = add_pool(flags->pool, arena, sets, err);
+    }
     rc = rc == 0 && flags->growth != NULL ? read_growth(flags, err) : rc;
     return rc == 0 ? read_sizes(flags, arena, err) : rc;
 }

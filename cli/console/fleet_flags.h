@@ -17,6 +17,7 @@
 struct cli_fleet_flags {
     const char *tenants, *running, *workload, *node_sizes,
         *growth;               /* as typed, or NULL */
+    const char *margin, *pool; /* likewise */
     struct cli_list workloads; /* each --workload; the caller frees it */
     enum ha_reserve survive;   /* as in struct ha_fleet_order */
     struct ha_node_sizes sizes;
@@ -39,14 +40,19 @@ struct cli_fleet_flags {
     {0, "workload", CLI_OPT_LIST, &(f)->workloads, "cpu=N,memory=N", NULL,             \
      "requests of what runs in each virtual cluster; pods=N if known"},                \
     {0, "node-sizes", CLI_OPT_TEXT, &(f)->node_sizes, "TYPE[,...]", NULL,              \
-     "node types to compare: m6i.4xlarge, 8x32Gi, or with a price 16x64Gi=0.77/h"}
+     "node types to compare: m6i.4xlarge, 8x32Gi, or with a price 16x64Gi=0.77/h"},    \
+    {0, "pool", CLI_OPT_TEXT, &(f)->pool, "NAME", NULL,                                \
+     "the node pool that --node-sizes or --vary changes (default: the workers)"},      \
+    {0, "margin", CLI_OPT_TEXT, &(f)->margin, "PERCENT", NULL,                         \
+     "safety margin: the share of each node's CPU and memory to keep free"}
 /* clang-format on */
 
-/* Was one of the flags given? */
+/* Was one of the flags given? --margin does not count, as it is only a setting. */
 bool cli_fleet_is_asked(const struct cli_fleet_flags *flags);
 
-/* Reads --node-sizes and --growth, and appends --running and --workload to `sets` as
- * settings of the host. Their texts live in the arena. Errors: SIM_ERR_USAGE. */
+/* Reads --node-sizes and --growth, and appends --running, --workload, --margin and
+ * --pool to `sets` as settings of the host. Their texts live in the arena. Errors:
+ * SIM_ERR_USAGE. */
 int cli_fleet_settle(struct cli_fleet_flags *flags, struct sim_arena *arena,
                      struct cli_list *sets, struct sim_err *err);
 

@@ -95,10 +95,11 @@ const char *cli_replicas_read_name(struct cli_replicas *replicas, const char *te
 struct cli_cluster {
     const char *plane, *nodes, *type, *zones, *usage, *requests;
     struct cli_list usages, totals; /* each --usage and --requests, before they merge */
-    /* The command sets the next four. */
+    /* The command sets the next five. */
     const char *other_types; /* --node-sizes */
     bool counts_nodes;       /* It can size a new cluster for --requests. */
     bool counts_tenants;     /* It can also do so for a design. */
+    bool asks_for_capacity;  /* It takes an installer's machines as a host cluster. */
     bool needs_design;       /* It will ask for a design if there is none. */
     /* cli_cluster_settle sets the rest. */
     bool is_new; /* True if the cluster does not exist yet, so nines finds `nodes`. */
@@ -129,7 +130,8 @@ struct cli_input {
     {0, "nodes", CLI_OPT_TEXT, &(c)->nodes, "N", NULL,                                 \
      "number of nodes in all zones together"},                                         \
     {0, "node-type", CLI_OPT_TEXT, &(c)->type, "TYPE", NULL,                           \
-     "their type: m6i.2xlarge, 8x32Gi, or with a price 8x32Gi=0.38/h"},                \
+     "their type: m6i.2xlarge, 8x32Gi, or with a price 8x32Gi=0.38/h; also beside "    \
+     "a file that omits their size"},                                                  \
     {0, "zones", CLI_OPT_TEXT, &(c)->zones, "N", NULL,                                 \
      "number of zones over which they are spread (default 3)"},                        \
     {0, "usage", CLI_OPT_LIST, &(c)->usages, "PERCENT", NULL,                          \

@@ -194,7 +194,7 @@ static json_t *pool_json(const struct ha_capacity *c, uint32_t i)
 
         cli_json_set(resources, cli_resource_name[r],
                      json_pack("{s:f, s:{s:f, s:f, s:f}, s:{s:f, s:f}}", "requested",
-                               a->requested / unit, "available", reserve_key[0],
+                               a->given / unit, "available", reserve_key[0],
                                a->left[0] / unit, reserve_key[1], a->left[1] / unit,
                                reserve_key[2], a->left[2] / unit, "zone_in_drain",
                                "requested", a->zone_requested / unit, "available",
@@ -331,9 +331,11 @@ json_t *cli_nodes_decision_json(const struct ha_capacity_summary *summary)
     }
     json_t *saving = size_json(d->focus, d->saving);
     const struct ha_capacity *now = d->focus->schedule.period->load;
+    const bool is_guessed = d->choice.outcome == HA_CHOICE_RESTS_ON_GUESS ||
+                            d->choice.outcome == HA_CHOICE_RESTS_ON_SIZE;
     /* If a guess prevents a choice, scripts still get the order for today's type. */
-    const bool keeps_type = d->choice.outcome == HA_CHOICE_RESTS_ON_GUESS &&
-                            d->focus->is_current && ha_capacity_is_short(now);
+    const bool keeps_type =
+        is_guessed && d->focus->is_current && ha_capacity_is_short(now);
 
     if (d->saving != NULL) {
         cli_json_set(saving, "saved_usd_per_month",

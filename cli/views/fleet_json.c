@@ -229,6 +229,15 @@ static json_t *values_json(const struct cli_fleet_answer *a,
     return out;
 }
 
+/* Does a variant's verdict rest on a share of an assumed node size? */
+static bool is_size_in_doubt(const struct cli_fleet_answer *a,
+                             const struct ha_fleet_variant *v)
+{
+    return a->summary != NULL &&
+           a->summary->decision->verdict.doubt == HA_DOUBTS_SIZE &&
+           ha_variant_is_retyped(v);
+}
+
 json_t *cli_fleet_json(const void *answer)
 {
     const struct cli_fleet_answer *a = answer;
@@ -240,6 +249,9 @@ json_t *cli_fleet_json(const void *answer)
         for (uint32_t i = 0; i < v->n && !v->is_implied; i++) {
             json_t *size = case_json(&v->c[i], a->question.sizes);
 
+            if (is_size_in_doubt(a, v)) {
+                cli_json_set(size, "passes", json_false());
+            }
             if (a->space != NULL) {
                 cli_json_set(size, "values", values_json(a, v));
             }

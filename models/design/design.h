@@ -74,10 +74,14 @@ struct ha_host_node {
     const struct ha_yaml *bare;   /* without the load of other virtual clusters, or NULL
                                      when it has none */
     double price_usd_month;
-    uint32_t group;         /* index into groups; 0 = none */
-    bool is_consolidated;   /* Karpenter drains it to save money */
-    bool is_usable;         /* a pod of the design may run on it */
-    bool is_worker;         /* a what-if changes it: see host_workers.c */
+    uint32_t group;       /* index into groups; 0 = none */
+    bool is_consolidated; /* Karpenter drains it to save money */
+    bool is_usable;       /* a pod of the design may run on it */
+    bool is_worker;       /* see host_workers.c */
+    bool is_varied;       /* A what-if changes it: see varied_pool.c. */
+    bool has_kept_size;   /* A what-if has given it another type of the same size. */
+    bool is_list_price;   /* The price follows from that of its instance type. */
+    uint8_t discount_percent; /* on that price, as in struct ha_instance_type */
     bool is_price_estimate; /* neither the user nor its instance type gives the price */
     bool has_guessed_discount; /* The price rests on the usual discount for spot. */
     bool is_size_estimate;     /* Only the letters of its type suggest its memory. */
@@ -86,7 +90,7 @@ struct ha_host_node {
     float rounded_off[3];
 };
 
-/* The workers of a host. */
+/* The workers of a host, or the pool that whatIf.pool picks in their place. */
 struct ha_workers {
     uint32_t n;
     uint32_t n_zones;     /* that have workers, or can get some from an autoscaler */

@@ -29,6 +29,7 @@
 #include "models/design/load_pools.h"
 #include "models/design/object_order.h"
 #include "models/design/storage_drivers.h"
+#include "models/design/type_sizes.h"
 #include "models/text/suggest.h"
 #include "models/text/units.h"
 #include "models/text/yaml.h"
@@ -126,14 +127,21 @@ static int read_version(struct ha_host_reader *r)
     return 0;
 }
 
+bool ha_margin_read(const char *text, double *share)
+{
+    *share = 0;
+    if (strcmp(text, "0") == 0) {
+        return true;
+    }
+    return ha_units_read_percent(text, share) == NULL && *share >= 0 && *share <= 0.9;
+}
+
 static void read_margin(struct ha_host_reader *r)
 {
     const struct ha_yaml *given = ha_yaml_get(r->tree, "margin");
     const char *text = ha_yaml_text(given, "0");
-    double *share = &r->out->margin_frac;
 
-    if (strcmp(text, "0") != 0 &&
-        (ha_units_read_percent(text, share) != NULL || *share < 0 || *share > 0.9) &&
+    if (!ha_margin_read(text, &r->out->margin_frac) &&
         ha_read_fail(&r->in, given,
                      "margin is \"%.60s\"; expected a share from 0%% to 90%%", text)) {
         sim_err_hint(r->in.err, "to keep a fifth of each node free, write 20%%");
@@ -471,11 +479,15 @@ static int read_and_reshape_nodes(struct ha_host_reader *r)
 {
     int code = ha_host_read_nodes(r);
 
+    code = code != 0 ? code : ha_host_check_type(r);
     code = code != 0 ? code : ha_host_add_extra_nodes(r);
     if (code != 0) {
         return code;
     }
     ha_host_mark_workers(r);
+    if (ha_host_mark_varied(r) != 0) {
+        return r->in.code;
+    }
     ha_host_count_workers(r->in.arena, r->out);
     /* Only the commands that count nodes read them by name. */
     if (r->objects->is_by_name && ha_yaml_count(r->objects->pods) == 0) {

@@ -58,6 +58,12 @@ int ha_host_find_zone(const struct ha_host *host, const char *name);
 /* The nodes of a host, then its spares. */
 struct ha_host_node *ha_host_node_at(const struct ha_host *host, uint32_t n);
 
+/* Reads a margin. Returns false unless it is from 0% to 90%. */
+bool ha_margin_read(const char *text, double *share);
+
+/* Returns the name of the pool that whatIf.pool picks, or NULL (varied_pool.c). */
+const char *ha_picked_pool(const struct ha_yaml *host);
+
 /* "a safety margin of 20%", or "no safety margin". */
 struct ha_text ha_margin_words(const struct ha_host *host);
 
@@ -173,6 +179,10 @@ int ha_host_add_extra_nodes(struct ha_host_reader *r);
 bool ha_host_label_pools(struct ha_host_reader *r);
 /* Sets is_usable and is_worker of all nodes and spares (host_workers.c). */
 void ha_host_mark_workers(struct ha_host_reader *r);
+/* Sets is_varied, and refuses a whatIf.pool that the host lacks (varied_pool.c). */
+int ha_host_mark_varied(struct ha_host_reader *r);
+/* Lists the names that whatIf.pool takes, joined by commas. */
+const char *ha_host_pool_names(struct sim_arena *arena, const struct ha_host *host);
 /* Sets host->workers from these marks. */
 void ha_host_count_workers(struct sim_arena *arena, struct ha_host *host);
 /* Reshapes the nodes by `whatIf:` (host_what_if.c). */

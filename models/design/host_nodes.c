@@ -30,6 +30,7 @@
 #include "models/text/suggest.h"
 #include "models/text/yaml.h"
 #include "models/text/units.h"
+#include "models/design/type_sizes.h"
 
 #define DEFAULT_EPHEMERAL "100Gi"
 #define NAME_LABEL        "kubernetes.io/hostname"
@@ -264,6 +265,8 @@ static void finish_node(struct ha_host_reader *r, const struct ha_yaml *item,
         return;
     }
     node->is_price_estimate = !has_type || type.usd_month < 0;
+    node->is_list_price = !node->is_price_estimate;
+    node->discount_percent = node->is_list_price ? type.discount_percent : 0;
     node->price_usd_month =
         node->is_price_estimate
             ? ha_guess_price(r->provider, size.amount[0],
@@ -551,14 +554,6 @@ static int read_objects(struct ha_host_reader *r)
     return code != 0 ? code : check_listed_zones(r);
 }
 
-static const struct ha_yaml *default_pools(struct sim_arena *arena)
-{
-    struct ha_yaml *host = ha_yaml_new_map(arena);
-
-    ha_tree_set_tree(arena, host, "nodePools", ha_host_default(arena, "nodePools"));
-    return ha_yaml_get(ha_host_complete(arena, host), "nodePools");
-}
-
 int ha_host_read_nodes(struct ha_host_reader *r)
 {
     const struct ha_yaml *nodes = ha_yaml_get(r->tree, "nodes");
@@ -577,7 +572,7 @@ int ha_host_read_nodes(struct ha_host_reader *r)
         return code == 0 ? ha_host_count_pods(r) : code;
     }
     if (ha_yaml_is_null(pools) && !has_nodes) {
-        pools = default_pools(r->in.arena);
+        pools = ha_default_pools(r->in.arena, r->tree);
     }
     code = collect_zones(r);
     for (uint32_t i = 0; pools != NULL && i < pools->n && code == 0; i++) {

@@ -7,7 +7,8 @@
  * load. So it replaces every `usage`, and Pods are a part of it: only what they leave
  * unexplained is added, on the nodes that are emptier than the stated average.
  *
- * With a number of pods, the added load is that many equal pods (fleet_usage.c).
+ * With a number of pods, the added load is that many equal pods (fleet_usage.c). They
+ * go only to the nodes that can hold one.
  *
  * Tainted control plane nodes run no ordinary pods, and are left out of all sums.
  */
@@ -81,9 +82,6 @@ static struct total measure(struct ha_host_reader *r, const struct ha_yaml *requ
         }
     }
     t.missing = fmax(stated - t.listed, 0);
-    for (uint32_t n = 0; n < host->n_nodes; n++) {
-        t.gaps += gap_of(&host->node[n], &t, k);
-    }
     return t;
 }
 
@@ -109,6 +107,36 @@ static void check_pod(struct ha_host_reader *r, const struct ha_yaml *requests,
     }
 }
 
+/* Is a node large enough for one of the equal pods, if there are any? */
+static bool holds_pod(const struct ha_host_node *node, const struct total *t)
+{
+    for (int k = CPU; k <= MEMORY && t[PODS].missing > 0; k++) {
+        if (t[k].missing > t[PODS].missing * amount_of(node, "allocatable", k)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Takes the nodes that are too small for a pod out of the totals, and adds up the gaps
+ * of the others. */
+static void find_gaps(const struct ha_host *host, struct total *t)
+{
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        for (int k = 0; k < HA_HOST_RESOURCES && !holds_pod(&host->node[n], t); k++) {
+            t[k].room -= amount_of(&host->node[n], "allocatable", k);
+            t[k].listed -= amount_of(&host->node[n], "usedNow", k);
+        }
+    }
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        const bool holds = holds_pod(&host->node[n], t);
+
+        for (int k = 0; k < HA_HOST_RESOURCES && holds; k++) {
+            t[k].gaps += gap_of(&host->node[n], &t[k], k);
+        }
+    }
+}
+
 /* Gives a node its part of the missing load. Equal pods cannot be taken apart, so they
  * go where the first stated resource is missing. */
 static void give_part(struct sim_arena *arena, struct ha_host_node *node,
@@ -117,8 +145,9 @@ static void give_part(struct sim_arena *arena, struct ha_host_node *node,
     struct ha_node_usage usual = ha_host_node_amounts(node, "used");
     struct ha_node_usage now = ha_host_node_amounts(node, "usedNow");
     const int first = t[CPU].missing > 0 ? CPU : t[MEMORY].missing > 0 ? MEMORY : PODS;
+    const bool holds = holds_pod(node, t);
 
-    for (int k = 0; k < HA_HOST_RESOURCES; k++) {
+    for (int k = 0; k < HA_HOST_RESOURCES && holds; k++) {
         const int by = t[PODS].missing > 0 ? first : k;
         const double part =
             t[k].missing * gap_of(node, &t[by], by) / fmax(t[by].gaps, 1);
@@ -159,6 +188,7 @@ int ha_host_add_requests(struct ha_host_reader *r)
     if (host->has_equal_pods) {
         check_pod(r, requests, t);
     }
+    find_gaps(host, t);
     /* A spare machine gets the load of its kind, as it does with a `usage`. */
     for (uint32_t n = 0; n < host->n_nodes + host->n_spares && r->in.code == 0; n++) {
         give_part(r->in.arena, ha_host_node_at(host, n), t);

@@ -4,9 +4,9 @@
  * is placed or simulated.
  *
  * Every form of host has become one list of nodes by then, so the keys of `whatIf:`
- * work on all forms and in all commands. Most of them change only the workers
- * (host_workers.c), and none changes the load (host_shaper.c). They apply in this
- * order:
+ * work on all forms and in all commands. Most of them change only the workers or the
+ * pool that `pool` names (varied_pool.c), and none changes the load (host_shaper.c).
+ * They apply in this order:
  *
  *   zones      drops the last zones, or copies the first one that has workers, with
  *              each pool that spans the workers' zones; the copy of a pool that is
@@ -33,12 +33,19 @@
 #include "models/design/node_edit.h"
 #include "sim/check.h"
 
+#define VARIED UINT32_MAX /* as a set: the workers, or the pool in their place */
+
 #define REFUSE(s, key, ...)                                                            \
     ha_read_fail(&(s)->r->in, ha_yaml_get((s)->what_if, key), __VA_ARGS__)
 
 static bool is_present_worker(const struct ha_node_row *row)
 {
     return row->node.is_worker && !row->is_absent;
+}
+
+static bool is_present_and_varied(const struct ha_node_row *row)
+{
+    return row->node.is_varied && !row->is_absent;
 }
 
 /* Counts the nodes of a set in one zone, or in all. */
@@ -72,7 +79,7 @@ static void drop_zones(struct ha_shaper *s, uint32_t n_zones)
             s->group[row->node.group].has_autoscaler = false;
             ha_shaper_remove(s, row);
             s->group[row->node.group].max = 0;
-            row->node.is_worker = false;
+            row->node.is_worker = row->node.is_varied = false;
         }
         has_workers |= is_present_worker(row);
     }
@@ -184,7 +191,9 @@ static struct zone_workers find_workers(struct ha_shaper *s, uint32_t zone,
 
     ha_intern_init(&kinds, s->arena);
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-        if (row->set != set || row->node.zone != zone ||
+        const bool is_in_set = set == VARIED ? row->node.is_varied : row->set == set;
+
+        if (!is_in_set || row->node.zone != zone ||
             (pool != NULL && strcmp(ha_node_pool(&row->node), pool) != 0)) {
             continue;
         }
@@ -275,7 +284,7 @@ static void set_nodes(struct ha_shaper *s, uint32_t zone, struct zone_workers z,
 /* Replaces the autoscalers of a zone's workers by one that adds the commonest node. */
 static void set_max_nodes(struct ha_shaper *s, uint32_t zone, uint32_t max)
 {
-    const struct zone_workers z = find_workers(s, zone, 0, NULL);
+    const struct zone_workers z = find_workers(s, zone, VARIED, NULL);
 
     if (z.commonest == NULL || z.max == max) {
         return;
@@ -289,7 +298,7 @@ static void set_max_nodes(struct ha_shaper *s, uint32_t zone, uint32_t max)
         return;
     }
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-        if (row->node.is_worker && row->node.zone == zone) {
+        if (row->node.is_varied && row->node.zone == zone) {
             s->group[row->node.group].max = s->group[row->node.group].count;
         }
     }
@@ -389,8 +398,13 @@ static bool accepts(struct ha_shaper *s, const struct ha_yaml *value, int code)
 static void set_type(struct ha_shaper *s, const struct ha_instance_type *type)
 {
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-        if (row->node.is_worker &&
-            ha_node_set_type(s->arena, &row->node, s->r->provider, type)) {
+        struct ha_host_node *node = &row->node;
+        const struct ha_node_usage old = ha_node_capacity(node);
+
+        if (node->is_varied && ha_node_set_type(s->arena, node, s->r->provider, type)) {
+            const struct ha_node_usage size = ha_node_capacity(node);
+
+            node->has_kept_size = memcmp(&old, &size, sizeof(size)) == 0;
             ha_shaper_resized(s, row);
         }
     }
@@ -451,9 +465,9 @@ static void set_spot(struct ha_shaper *s, double share)
     uint32_t n[2] = {0, 0};                  /* workers, by is_spot */
 
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-        n_in[row->is_spot][row->node.zone] += is_present_worker(row);
-        n[row->is_spot] += is_present_worker(row);
-        if (row->node.is_worker && row->is_absent && fabs(share - row->is_spot) == 1) {
+        n_in[row->is_spot][row->node.zone] += is_present_and_varied(row);
+        n[row->is_spot] += is_present_and_varied(row);
+        if (row->node.is_varied && row->is_absent && fabs(share - row->is_spot) == 1) {
             flip(s, row);
         }
     }
@@ -464,7 +478,7 @@ static void set_spot(struct ha_shaper *s, double share)
         struct ha_node_row *best = NULL;
 
         for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-            if (is_present_worker(row) && row->is_spot != to_spot &&
+            if (is_present_and_varied(row) && row->is_spot != to_spot &&
                 (best == NULL ||
                  n_in[to_spot][row->node.zone] <= n_in[to_spot][best->node.zone])) {
                 best = row;
@@ -498,7 +512,7 @@ static void reshape(struct ha_shaper *s)
         set_zones(s, n_zones);
     }
     for (uint32_t z = 0; count > 0 && z < s->host->n_zones && in->code == 0; z++) {
-        set_nodes(s, z, find_workers(s, z, 0, NULL), count);
+        set_nodes(s, z, find_workers(s, z, VARIED, NULL), count);
     }
     for (uint32_t z = 0; max > 0 && z < s->host->n_zones && in->code == 0; z++) {
         set_max_nodes(s, z, max);
@@ -537,11 +551,13 @@ int ha_host_apply_what_if(struct ha_host_reader *r)
     if (r->out->workers.n_zones == 0 &&
         (int)what_if->n > (ha_yaml_get(what_if, "addNodes") != NULL) +
                               (ha_yaml_get(what_if, "minNodes") != NULL)) {
-        return ha_yaml_error(
-            r->in.err, what_if->entry[0].value,
-            "the host has no node that the design can use, so there is "
-            "none for %.60s to change",
-            what_if->entry[0].key);
+        (void)ha_read_fail(&r->in, what_if->entry[0].value,
+                           "the cluster has no untainted workers for %.60s to change",
+                           what_if->entry[0].key);
+        sim_err_hint(r->in.err,
+                     "name a pool with fleet's --pool, or with host.whatIf.pool: %s",
+                     ha_host_pool_names(r->in.arena, r->out));
+        return r->in.code;
     }
     ha_shaper_open(&s, r, what_if);
     reshape(&s);

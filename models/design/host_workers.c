@@ -151,10 +151,10 @@ void ha_host_count_workers(struct sim_arena *arena, struct ha_host *host)
         const struct ha_host_node *node = ha_host_node_at(host, n);
         const struct ha_node_group *group = &host->group[node->group];
 
-        if (node->is_worker && n < host->n_nodes) {
+        if (node->is_varied && n < host->n_nodes) {
             zone[node->zone].count++;
             zone[node->zone].max++;
-        } else if (node->is_worker &&
+        } else if (node->is_varied &&
                    (n == host->n_nodes || node[-1].group != node->group)) {
             /* The first spare of a group stands for all that its autoscaler may add. */
             zone[node->zone].max += group->max - group->count;

@@ -39,6 +39,7 @@ enum table {
     RESERVED,
     RESERVED_BY_PODS,
     BURSTS,
+    DISCOUNTS,
     ARM,
     GPUS,
     PODS,
@@ -60,6 +61,7 @@ static const struct row {
 #define HA_FAMILY(provider, family, mib, usd) {FAMILIES, provider, family, 0, mib, usd},
 #define HA_GUESS(provider, family, mib)       {GUESSES, provider, family, 0, mib, 0},
 #define HA_BURSTS(provider, name)             {BURSTS, provider, name, 0, 0, 0},
+#define HA_DISCOUNT(provider, name, off)      {DISCOUNTS, provider, name, off, 0, 0},
 #define HA_ARM(provider, family)              {ARM, provider, family, 0, 0, 0},
 #define HA_GPUS(provider, name, gpus)         {GPUS, provider, name, gpus, 0, 0},
 #define HA_PODS(provider, name, vcpus, pods)  {PODS, provider, name, vcpus, pods, 0},
@@ -150,6 +152,7 @@ static bool look_up(const char *name, struct ha_instance_type *out)
     const int64_t vcpus = type != NULL ? type->count : parts.vcpus;
     const int64_t times = type != NULL ? 1 : vcpus; /* a family's row is for 1 vCPU */
     const struct row *gpus = next_row(NULL, GPUS, parts.provider, name);
+    const struct row *discount = next_row(NULL, DISCOUNTS, parts.provider, name);
     const struct row *pods = NULL;
 
     if (row == NULL || vcpus < 1 || vcpus > MOST_VCPUS ||
@@ -167,6 +170,7 @@ static bool look_up(const char *name, struct ha_instance_type *out)
         .gpus = gpus != NULL ? (int)gpus->count : 0,
         .is_arm = next_row(NULL, ARM, parts.provider, parts.family) != NULL,
         .is_burstable = next_row(NULL, BURSTS, parts.provider, name) != NULL,
+        .discount_percent = discount != NULL ? (uint8_t)discount->count : 0,
         .is_size_guessed = known == NULL,
         .usd_month =
             row->rate > 0 ? (double)times * row->rate * HA_HOURS_PER_MONTH : -1};
@@ -197,9 +201,18 @@ bool ha_instance_type_find(const char *name, struct ha_instance_type *out)
     return true;
 }
 
-bool ha_is_loose_gib(const char *unit)
+const char *ha_binary_unit(const char *unit)
 {
-    return ha_is_among(unit, "GB|Gb|gb|g|gi|GI|GiB|gib|GIB");
+    static const char *const units[][2] = {{"Mi", "MB|Mb|mb|mi|MI|MiB|mib|MIB"},
+                                           {"Gi", "GB|Gb|gb|g|gi|GI|GiB|gib|GIB"},
+                                           {"Ti", "TB|Tb|tb|t|ti|TI|TiB|tib|TIB"}};
+
+    for (size_t i = 0; i < sizeof(units) / sizeof(*units); i++) {
+        if (ha_is_among(unit, units[i][1])) {
+            return units[i][0];
+        }
+    }
+    return unit;
 }
 
 /* Reads a size such as 8x32Gi. It overwrites the "x" in the text. Machines are sold by
@@ -211,7 +224,8 @@ static bool read_size(char *text, struct ha_instance_type *out)
     char gib[16];
 
     if (n_digits > 0 && n_digits < 6 &&
-        (text[n_digits] == '\0' || ha_is_loose_gib(text + n_digits))) {
+        (text[n_digits] == '\0' ||
+         strcmp(ha_binary_unit(text + n_digits), "Gi") == 0)) {
         snprintf(gib, sizeof(gib), "%.*sGi", n_digits, text);
         text = gib;
     }

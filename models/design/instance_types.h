@@ -18,10 +18,11 @@ struct ha_instance_type {
     int pods; /* 0: as on any node of the provider */
     int gpus; /* 0: none, or unknown */
     bool is_arm;
-    bool is_burstable;    /* It sustains only a share of its vCPUs. */
-    bool is_size_guessed; /* Only the letters of its name suggest its memory. */
-    bool has_own_price;   /* the text gave it */
-    double usd_month;     /* on demand; negative if unknown */
+    bool is_burstable;        /* It sustains only a share of its vCPUs. */
+    bool is_size_guessed;     /* Only the letters of its name suggest its memory. */
+    bool has_own_price;       /* the text gave it */
+    uint8_t discount_percent; /* off the list price, for running a whole month */
+    double usd_month;         /* on demand; negative if unknown */
 };
 
 /* Looks up a name such as m6i.2xlarge, n2-standard-8 or Standard_D8s_v5, in any letter
@@ -32,8 +33,9 @@ bool ha_instance_type_find(const char *name, struct ha_instance_type *out);
  * Either may end with a price: =0.77/h. */
 bool ha_instance_type_read(const char *text, struct ha_instance_type *out);
 
-/* Is this unit GB, GiB or another spelling of Gi that Kubernetes refuses? */
-bool ha_is_loose_gib(const char *unit);
+/* Returns Mi, Gi or Ti for a spelling of that unit which Kubernetes refuses, such as MB
+ * or GiB. Returns any other unit as it is. */
+const char *ha_binary_unit(const char *unit);
 
 /* Writes an amount of memory without rounding it: "32Gi", "7680Mi", or in bytes. */
 const char *ha_exact_bytes(struct sim_arena *arena, int64_t bytes);

@@ -78,8 +78,8 @@ static bool is_as_large(const struct ha_host_node *a, const struct ha_host_node 
 /* Puts a group into the first load pool that it is equal to, or else into a new one. */
 static void join(struct ha_host_reader *r, struct group *all, struct group *g)
 {
-    const bool joins_any =
-        g->node->is_worker && !ha_yaml_is_null(ha_yaml_at(r->tree, "whatIf.nodes"));
+    const bool joins_any = g->node->is_worker && ha_picked_pool(r->tree) == NULL &&
+                           !ha_yaml_is_null(ha_yaml_at(r->tree, "whatIf.nodes"));
 
     g->traits = traits_of(r->in.arena, g->node);
     g->taints = g->node->is_worker

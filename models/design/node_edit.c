@@ -578,6 +578,8 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
 
         node->has_guessed_discount = is_discounted;
         node->is_price_estimate = type->usd_month < 0;
+        node->is_list_price = !node->is_price_estimate && !type->has_own_price;
+        node->discount_percent = node->is_list_price ? type->discount_percent : 0;
         node->price_usd_month = node->is_price_estimate
                                     ? ha_guess_price(provider, type->mcpu, type->bytes)
                                     : type->usd_month;

@@ -3,11 +3,21 @@
 #ifndef HA_TYPE_SIZES_H
 #define HA_TYPE_SIZES_H
 
-#include "models/text/yaml.h"
+#include "models/design/host.h"
 
 /* Returns a copy of a checked host tree, in which the pools and nodes of a known type
  * have that type's capacity. What the tree states itself stays. */
 const struct ha_yaml *ha_with_type_sizes(struct sim_arena *arena,
                                          const struct ha_yaml *host);
+
+/* Returns the complete pools of a host that lists neither pools nor nodes. */
+const struct ha_yaml *ha_default_pools(struct sim_arena *arena,
+                                       const struct ha_yaml *host);
+
+/* Has the host's `nodeType` given this node its size? */
+bool ha_node_has_host_type(const struct ha_host_node *node);
+
+/* Refuses a `nodeType` that is unknown, or that sizes no node. */
+int ha_host_check_type(struct ha_host_reader *r);
 
 #endif

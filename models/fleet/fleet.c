@@ -9,8 +9,9 @@
  *
  * A fresh placement of a dump's Pods (pod_arrivals.c) is one of many that the scheduler
  * could make, and may have room by luck. A count that rested on it would fail in the
- * cluster that is built from it. So several are tried, and the first that lacks room is
- * kept. If all pods are small, one placement is as good as another.
+ * cluster that is built from it. So several are tried, and so is the current one. The
+ * first that lacks room is kept. If all pods are small, one placement is as good as
+ * another.
  *
  * Leaves out: preemption and the autoscaler before a loss; affinity to pods of
  * other namespaces.
@@ -26,9 +27,11 @@
 #include "models/scheduler/moved_pods.h"
 #include "sim/memory.h"
 #include "models/design/app_reading.h"
+#include "models/fleet/replaced_pods.h"
 
-/* With three, the real scheduler confirms the counts (tests/oracle/least_nodes.py). */
-#define FRESH_ATTEMPTS 3
+/* With three, one count failed in 7 of 10 placements of the real scheduler. With ten,
+ * it confirms the counts (tests/oracle/real_orders.py). */
+#define FRESH_ATTEMPTS 10
 
 static int check_hosts(uint32_t n_designs, const struct ha_design *const *design,
                        struct sim_err *err)
@@ -372,8 +375,9 @@ static void *find_growing_state(struct ha_fleet *f, const struct ha_fleet_kind *
 
 /* ---- the fleet ---- */
 
-static int place_once(struct ha_fleet *f, struct ha_fleet_order o, uint32_t attempt,
-                      struct sim_err *err)
+/* Unless `fate` is NULL, it says which Pods of a dump are placed. */
+static int place_pods(struct ha_fleet *f, struct ha_fleet_order o, uint32_t attempt,
+                      const enum ha_pod_fate *fate, struct sim_err *err)
 {
     const struct ha_design *const *design = o.design;
     uint64_t n = 0;
@@ -386,9 +390,10 @@ static int place_once(struct ha_fleet *f, struct ha_fleet_order o, uint32_t atte
     sim_arena_init(&f->arena);
     f->n_nodes = design[0]->host.n_nodes;
     f->load_frac = o.load_frac;
-    f->is_coarse = o.shows_no_pods;
+    f->shows_no_pods = o.shows_no_pods;
     f->is_ignored = o.is_ignored;
     f->survive = o.survive;
+    f->fate = fate;
     for (uint32_t i = 0; i < f->n_nodes + design[0]->host.n_spares && !o.may_spill;
          i++) {
         f->has_fences |= design[0]->host.has_usage &&
@@ -420,16 +425,71 @@ static int place_once(struct ha_fleet *f, struct ha_fleet_order o, uint32_t atte
     return 0;
 }
 
+/* Places the fleet and, if it needs one, its baseline. */
+static int place_once(struct ha_fleet *f, struct ha_fleet_order o, uint32_t attempt,
+                      struct sim_err *err)
+{
+    int code = place_pods(f, o, attempt, NULL, err);
+
+    if (code != 0 || o.is_only_load) {
+        return code;
+    }
+    if (f->n == 0 || f->fate == NULL || !ha_fleet_fits(f)) {
+        return 0;
+    }
+    const enum ha_pod_fate *fate = ha_baseline_fates(f, &o.design[0]->host);
+
+    if (fate == NULL) {
+        return 0;
+    }
+    o.n_designs = 1;
+    o.n_wanted = &(uint32_t){0};
+    f->baseline = sim_arena_alloc(&f->arena, sizeof(*f->baseline));
+    code = place_pods(f->baseline, o, attempt, fate, err);
+    if (code != 0) {
+        ha_fleet_release(f);
+        return code;
+    }
+    f->needs_luck |= f->baseline->needs_luck;
+    f->n_pending = f->baseline->n_pending;
+    f->first_pending = f->baseline->first_pending;
+    f->pending_short_of = f->baseline->pending_short_of;
+    return 0;
+}
+
+/* A failure of one node can be the worse one on the current placement, whose nodes may
+ * be unevenly full. */
+static bool has_room(struct ha_fleet *f, enum ha_reserve reserve, uint32_t attempt)
+{
+    const bool tries_nodes = attempt == HA_AS_THEY_RUN && reserve == HA_RESERVE_ZONE;
+
+    return ha_fleet_has_room(f, reserve) &&
+           (!tries_nodes || ha_fleet_has_room(f, HA_RESERVE_NODE));
+}
+
+/* The first placement shows whether more are needed. The current one comes second,
+ * unless the load has grown. */
+static uint32_t next_attempt(uint32_t attempt, double load_frac)
+{
+    if (attempt == HA_AS_THEY_RUN) {
+        return 2;
+    }
+    return attempt == 1 && load_frac == 1 ? HA_AS_THEY_RUN : attempt + 1;
+}
+
 int ha_fleet_place_order(struct ha_fleet *f, struct ha_fleet_order o,
                          struct sim_err *err)
 {
     uint32_t attempt = 1;
     int code = place_once(f, o, attempt, err);
 
-    while (code == 0 && f->needs_luck && o.reserve != HA_RESERVE_FIT &&
-           attempt < FRESH_ATTEMPTS && ha_fleet_has_room(f, o.reserve)) {
+    if (code != 0 || !f->needs_luck || o.reserve == HA_RESERVE_FIT) {
+        return code;
+    }
+    while (code == 0 && attempt < FRESH_ATTEMPTS && has_room(f, o.reserve, attempt)) {
         ha_fleet_release(f);
-        code = place_once(f, o, ++attempt, err);
+        attempt = next_attempt(attempt, o.load_frac);
+        code = place_once(f, o, attempt, err);
     }
     return code;
 }
@@ -450,12 +510,21 @@ int ha_fleet_place(struct ha_fleet *f, uint32_t n_designs,
     return ha_fleet_place_order(f, order, err);
 }
 
-void ha_fleet_release(struct ha_fleet *f)
+static void release_pods(struct ha_fleet *f)
 {
     sim_free(f->other);
     sim_free(f->listed);
     f->other = f->listed = NULL;
     sim_arena_clear(&f->arena);
+}
+
+void ha_fleet_release(struct ha_fleet *f)
+{
+    if (f->baseline != NULL) {
+        release_pods(f->baseline);
+        f->baseline = NULL;
+    }
+    release_pods(f);
 }
 
 bool ha_fleet_fits(const struct ha_fleet *f)

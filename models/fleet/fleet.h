@@ -27,6 +27,7 @@ struct ha_fleet_kind {
     void *growing_state;
     const uint32_t *queue;
     uint32_t n_wanted, n_placed;
+    uint32_t n_unmatched; /* as in the fleet */
     /* Why the next one did not fit; NULL when all fit. */
     const char *short_of, *message, *refused_pod;
     const bool *may_use[HA_MOST_WORKLOADS]; /* by node; see ha_fleet_may_use */
@@ -38,6 +39,16 @@ struct ha_fleet_member {
 };
 
 struct ha_other_pod;
+
+/* What becomes of a dump's Pod (replaced_pods.c). */
+enum ha_pod_fate {
+    HA_POD_KEPT,
+    HA_POD_OF_TENANT, /* A running tenant stands for it. */
+    HA_POD_OF_DESIGN  /* The same, but the host's usage leaves it out already. */
+};
+
+/* The attempt that leaves a dump's Pods on their nodes, as far as these remain. */
+#define HA_AS_THEY_RUN 0
 
 /* A pod on the host: of a virtual cluster, of its workload, or a part of `usage`. */
 struct ha_fleet_pod {
@@ -69,6 +80,7 @@ struct ha_fleet_order {
     bool may_spill;   /* A stated load may leave its load pool (load_pools.h). */
     bool
         shows_no_pods; /* Only the verdict and the sums matter, and no count of pods. */
+    bool is_only_load; /* It loads the host of a simulation, and needs no baseline. */
     /* By node: true if its usage is left out. NULL leaves out nothing. */
     const bool *is_ignored;
     /* The failure in which fresh placements are compared. Without one, the first is
@@ -87,6 +99,11 @@ struct ha_fleet {
     uint32_t n; /* virtual clusters that have a place */
     struct ha_fleet_member *member;
     uint32_t n_in_usage; /* virtual clusters that were taken out of the usage */
+    /* Those of them whose own Pods the dump lacks, and those whose workloads it
+     * lacks. */
+    uint32_t n_unmatched, n_unsynced;
+    const enum ha_pod_fate *fate; /* by Pod of the dump */
+    struct ha_fleet *baseline; /* It must have room too (replaced_pods.c); or NULL. */
     /* Why those cannot be running on this host, as a clause; or NULL. */
     const char *contradiction;
     struct ha_node_usage *taken; /* by node: their requests */
@@ -98,6 +115,7 @@ struct ha_fleet {
     const char *pending_short_of;
     struct ha_fleet_pod first_pending;  /* if n_pending > 0 */
     struct ha_node_usage pending_usage; /* what these pods request */
+    uint32_t n_kept; /* The first so many of `other` have kept their node. */
     uint32_t n_listed;
     struct ha_fleet_pod *listed; /* those that have not kept a node */
     const bool *is_ignored;      /* as in the order, while the pods are listed */
@@ -116,6 +134,7 @@ struct ha_fleet {
      * (0) or with its zone (1). It is known once that loss has been played. */
     int64_t (*staying)[2][HA_SCHED_N_RESOURCES];
     enum ha_reserve survive; /* as in the order */
+    bool shows_no_pods;      /* likewise */
     bool is_plain;           /* The host has no virtual clusters. */
     bool has_fences; /* A stated load is kept from nodes that its taints allow. */
     bool is_coarse;  /* The usage of each node is one piece (fleet_usage.c). */
@@ -251,10 +270,13 @@ void ha_fleet_list_usage(struct ha_fleet *fleet, const struct ha_design *design,
 /* Appends a pod to `listed`, which may move in memory. */
 void ha_fleet_list_pod(struct ha_fleet *fleet, struct ha_fleet_pod pod);
 
-/* Places the listed pods and their growth. Each attempt gives another fresh
+/* Places the listed pods and their growth. Each attempt from 1 on gives another fresh
  * placement. */
 void ha_fleet_place_usage(struct ha_fleet *fleet, const struct ha_fleet_order *order,
                           uint32_t attempt);
+
+/* Returns false for a Pending Pod that no empty node would take. */
+bool ha_pod_is_load(const struct ha_host *host, const struct ha_fleet_pod *pod);
 
 /* Places the Pending pods of a dump. */
 void ha_fleet_place_pending(struct ha_fleet *fleet, const struct ha_host *host);

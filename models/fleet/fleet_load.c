@@ -170,7 +170,16 @@ int ha_fleet_load_host(struct ha_design *design, struct sim_err *err)
         return 0;
     }
     whole.host.margin_frac = 0; /* a margin is a rule for planners, not for pods */
-    const int code = ha_fleet_place(&fleet, 1, designs, n_wanted, 1, err);
+    const struct ha_fleet_order order = {.n_designs = 1,
+                                         .design = designs,
+                                         .running = designs,
+                                         .n_wanted = n_wanted,
+                                         .load_frac = 1,
+                                         .seed = 1,
+                                         .may_spill = true,
+                                         .is_only_load = true,
+                                         .reserve = HA_RESERVE_ZONE};
+    const int code = ha_fleet_place_order(&fleet, order, err);
 
     if (code != 0) {
         return code;

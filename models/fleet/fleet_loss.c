@@ -329,7 +329,7 @@ static void count_pods(struct loss *l)
 
     l->out.finds_no_gap =
         l->out.n_no_room > 0 && ha_fleet_finds_no_gap(&v, &l->out.pending, asked);
-    for (int k = 0; k < HA_SCHED_N_RESOURCES; k++) {
+    for (int k = 0; k < HA_SCHED_N_RESOURCES && !r->fleet->shows_no_pods; k++) {
         const struct ha_sched_share share =
             ha_sched_find_share(sched, r->state[0], (enum ha_sched_resource)k);
 
@@ -408,10 +408,37 @@ static struct ha_fleet_loss lose(struct ha_fleet *f, const bool *is_lost,
     return l.out;
 }
 
+/* Plays a loss. If the fleet has room, its baseline may still lack some. */
+static struct ha_fleet_loss lose_both(struct ha_fleet *f, const bool *is_lost,
+                                      uint32_t failed, const char *name, bool is_zone)
+{
+    struct ha_fleet_loss loss = lose(f, is_lost, failed, name, is_zone);
+
+    if (f->baseline == NULL || loss.n_no_room > loss.n_stranded) {
+        return loss;
+    }
+    f->baseline->scale_up_s = f->scale_up_s;
+    const struct ha_fleet_loss base = lose(f->baseline, is_lost, failed, name, is_zone);
+
+    if (base.n_no_room > base.n_stranded) {
+        loss.n_moved = base.n_moved;
+        loss.n_no_room = base.n_no_room;
+        loss.n_plain_no_room = base.n_plain_no_room;
+        loss.n_stranded = base.n_stranded;
+        loss.n_priorities = base.n_priorities;
+        memcpy(loss.no_room_of, base.no_room_of, sizeof(loss.no_room_of));
+        loss.pending = base.pending;
+        loss.short_of = base.short_of;
+        loss.message = base.message;
+        loss.finds_no_gap = base.finds_no_gap;
+    }
+    return loss;
+}
+
 struct ha_fleet_loss ha_fleet_lose_in_drain(struct ha_fleet *f, const bool *is_lost,
                                             uint32_t failed)
 {
-    return lose(f, is_lost, failed, host_of(f)->node[failed].name, false);
+    return lose_both(f, is_lost, failed, host_of(f)->node[failed].name, false);
 }
 
 struct ha_fleet_loss ha_fleet_lose_zone(struct ha_fleet *f, const char *zone)
@@ -422,7 +449,7 @@ struct ha_fleet_loss ha_fleet_lose_zone(struct ha_fleet *f, const char *zone)
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         is_lost[n] = strcmp(host->zone[host->node[n].zone].name, zone) == 0;
     }
-    return lose(f, is_lost, UINT32_MAX, zone, true);
+    return lose_both(f, is_lost, UINT32_MAX, zone, true);
 }
 
 enum ha_sched_resource ha_fleet_scarcest(const struct ha_fleet_loss *loss)

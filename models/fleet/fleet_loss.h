@@ -40,7 +40,8 @@ struct ha_fleet_loss {
     const char *short_of, *message;
     bool finds_no_gap;         /* see ha_fleet_finds_no_gap */
     struct ha_fleet_pod stuck; /* the first of n_others_stay */
-    /* What the remaining nodes would have to hold, as a share of what they have. */
+    /* What the remaining nodes would have to hold, as a share of what they have. It is
+     * 0 in a fleet that shows no pods. */
     double needed_frac[HA_SCHED_N_RESOURCES];
     struct ha_node_usage staying; /* requests of the pods that wait or are refused */
     bool is_evicted;              /* false: all zones are lost, so nothing is evicted */

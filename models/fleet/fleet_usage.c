@@ -9,8 +9,8 @@
  * place.
  *
  * The fleet places its virtual clusters itself. Those that run today (`tenantsInUsage`)
- * would then count twice, so they are taken out of the usage first. If the dump shows
- * their Pods, exactly these go. Otherwise running_tenants.c estimates their share.
+ * would then count twice, so they are taken out of the usage first. Of a dump, whole
+ * Pods go (replaced_pods.c). Of a sum, running_tenants.c estimates their share.
  *
  * pod_arrivals.c places the pods that this file lists.
  */
@@ -22,6 +22,7 @@
 #include "models/fleet/running_tenants.h"
 #include "models/scheduler/moved_pods.h"
 #include "sim/memory.h"
+#include "models/fleet/replaced_pods.h"
 
 /* ---- the Pods of a dump ---- */
 
@@ -32,32 +33,7 @@ static const struct ha_other_pods *dump_of(const struct ha_host *host)
     return host->others != NULL ? host->others : &none;
 }
 
-/* Is it a pod of a virtual cluster that the fleet places itself? */
-static bool is_replaced(const struct ha_fleet *f, const struct ha_other_pod *p)
-{
-    return p->tenant > 0 && p->tenant <= f->n_recognised &&
-           (!p->is_workload || f->kind[0].tenant.workload.n > 0);
-}
-
-/* Its node; or a stand-in that it may use, preferably a worker, and in its zone. */
-static uint32_t home_of(const struct ha_host *host, const struct ha_other_pod *p)
-{
-    uint32_t home = 0;
-    int best = 0;
-
-    for (uint32_t n = 0; p->node < 0 && n < host->n_nodes && best < 7; n++) {
-        const int rank = 4 * p->reach.may_anywhere[n] + 2 * host->node[n].is_worker +
-                         ((int32_t)host->node[n].zone == p->zone);
-
-        if (rank >= best) {
-            best = rank;
-            home = n;
-        }
-    }
-    return p->node >= 0 ? (uint32_t)p->node : home;
-}
-
-/* Takes the Pods of the recognised virtual clusters out of `rest`. Returns whether they
+/* Takes the Pods of the running tenants out of `rest`. Returns whether they
  * have workloads. */
 static bool take_out_pods(const struct ha_fleet *f, const struct ha_host *host,
                           ha_usage_sums *rest)
@@ -70,8 +46,8 @@ static bool take_out_pods(const struct ha_fleet *f, const struct ha_host *host,
     for (uint32_t at = 0; at < dump->n; at++) {
         const struct ha_other_pod *p = &dump->pod[at];
 
-        if (!p->is_pending && is_replaced(f, p)) {
-            const uint32_t n = home_of(host, p);
+        if (!p->is_pending && f->fate[at] == HA_POD_OF_TENANT) {
+            const uint32_t n = ha_pod_home(host, p);
             const bool is_spread = host->is_spread && host->node[n].is_worker;
             double *from = is_spread ? of_workers : rest[n];
 
@@ -93,15 +69,6 @@ static bool take_out_pods(const struct ha_fleet *f, const struct ha_host *host,
         }
     }
     return has_workloads;
-}
-
-/* A Pod is no load if the fleet places it itself, as a part of a design. */
-static bool is_load(const struct ha_fleet *f, const struct ha_host *host,
-                    const struct ha_other_pod *p)
-{
-    return !is_replaced(f, p) &&
-           (host->own_pods == NULL ||
-            ha_intern_find(host->own_pods, &p->id, sizeof(p->id)) < 0);
 }
 
 void ha_fleet_list_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
@@ -128,63 +95,55 @@ static void list_pod(struct ha_fleet *f, const struct ha_sched_load *load,
     }
 }
 
-/* Takes what the Pods of each pool request out of `rest`. */
-static void keep_unlisted(struct ha_fleet *f, const struct ha_host *host,
-                          ha_usage_sums *of_pods, ha_usage_sums *rest)
+/* Takes what the Pods of each node request out of `rest`. A what-if may have spread
+ * that load over other nodes, so the remainder is scaled to that of the whole pool. */
+static void keep_unlisted(struct ha_fleet *f, ha_usage_sums *of_pods,
+                          ha_usage_sums *rest)
 {
-    ha_usage_sums *all = sim_arena_calloc(&f->arena, f->n_nodes + 1, sizeof(*all));
+    struct {
+        ha_usage_sums net, gross;
+    } *pool = sim_arena_calloc(&f->arena, f->n_nodes + 1, sizeof(*pool));
 
     for (int r = 0; r < HA_HOST_RESOURCES; r++) {
         for (uint32_t n = 0; n < f->n_nodes; n++) {
-            all[ha_sched_taint_class(f->kind->tenant.sched, n)][r] += rest[n][r];
+            const uint32_t i = ha_sched_taint_class(f->kind->tenant.sched, n);
+
+            pool[i].net[r] += rest[n][r] - of_pods[n][r];
+            rest[n][r] = fmax(rest[n][r] - of_pods[n][r], 0);
+            pool[i].gross[r] += rest[n][r];
         }
         for (uint32_t n = 0; n < f->n_nodes; n++) {
             const uint32_t i = ha_sched_taint_class(f->kind->tenant.sched, n);
 
-            rest[n][r] *= host->has_unlisted_usage
-                              ? fmax(1 - of_pods[i][r] / fmax(all[i][r], 1), 0)
-                              : 0;
+            rest[n][r] *= fmax(pool[i].net[r], 0) / fmax(pool[i].gross[r], 1);
         }
     }
 }
 
-/* Lists the Pods of the dump. Taking out virtual clusters has shrunk each node's usage
- * from `before` to `rest`, and its Pods shrink in that ratio. Afterwards `rest` holds
+/* Lists the Pods of the dump. Afterwards `rest` holds
  * only the usage that no Pod explains. */
 static void list_dump(struct ha_fleet *f, const struct ha_host *host,
-                      ha_usage_sums *before, ha_usage_sums *rest)
+                      ha_usage_sums *rest)
 {
     const struct ha_other_pods *dump = dump_of(host);
     /* Pods run on these nodes, so a dump that lists no disks was only shortened. */
     const bool has_disks =
         ha_yaml_at(host->node->object, "status.allocatable.ephemeral-storage") != NULL;
-    ha_usage_sums listed = {0};
     ha_usage_sums *of_pods =
         sim_arena_calloc(&f->arena, f->n_nodes + 1, sizeof(*of_pods));
 
     for (uint32_t at = 0; at < dump->n; at++) {
         const struct ha_other_pod *p = &dump->pod[at];
 
-        if (!is_load(f, host, p)) {
+        if (f->fate[at] != HA_POD_KEPT) {
             continue;
         }
-        const uint32_t n = home_of(host, p);
+        const uint32_t n = ha_pod_home(host, p);
         struct ha_sched_load *load = sim_arena_alloc(&f->arena, sizeof(*load));
-        int64_t asked[HA_HOST_RESOURCES];
+        const int64_t *asked = p->asked.amount;
 
-        for (int r = 0; r < HA_HOST_RESOURCES; r++) {
-            const double part = (double)p->asked.amount[r] *
-                                (before[n][r] > 0 ? rest[n][r] / before[n][r] : 1);
-
-            asked[r] = p->asked.amount[r];
-            if (p->is_pending) {
-                continue;
-            }
-            if (part != (double)asked[r]) { /* rounded so that the sum stays exact */
-                asked[r] = (int64_t)(round(listed[r] + part) - round(listed[r]));
-            }
-            listed[r] += part;
-            of_pods[ha_sched_taint_class(f->kind->tenant.sched, n)][r] += part;
+        for (int r = 0; r < HA_HOST_RESOURCES && !p->is_pending; r++) {
+            of_pods[n][r] += (double)asked[r];
         }
         const int64_t storage = has_disks ? asked[2] * p->storage_bytes : 0;
 
@@ -195,8 +154,10 @@ static void list_dump(struct ha_fleet *f, const struct ha_host *host,
                                        p->n_devices};
         list_pod(f, load, n, p);
     }
-    if (host->others != NULL) {
-        keep_unlisted(f, host, of_pods, rest);
+    if (host->has_unlisted_usage) {
+        keep_unlisted(f, of_pods, rest);
+    } else {
+        memset(rest, 0, f->n_nodes * sizeof(*rest));
     }
 }
 
@@ -282,19 +243,44 @@ static bool is_fluid(struct ha_fleet *f, const struct ha_host *host)
     return is;
 }
 
+/* Takes what no Pod shows of the running tenants out of `rest`, the usage that is only
+ * a sum. `all` is the whole usage, and gives `taken`. */
+static void take_out_sums(struct ha_fleet *f, const struct ha_host *host,
+                          uint64_t n_wanted, ha_usage_sums *all, ha_usage_sums *rest)
+{
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        for (int r = 0; r < HA_HOST_RESOURCES; r++) {
+            all[n][r] -= rest[n][r];
+        }
+    }
+    for (uint32_t k = 0; k < f->n_kinds && f->n_in_usage > 0; k++) {
+        const double share = f->kind[k].n_wanted / (double)n_wanted;
+        const double n_planes =
+            host->others != NULL ? f->kind[k].n_unmatched : share * f->n_in_usage;
+
+        ha_fleet_take_out(f, &f->kind[k], n_planes, share * f->n_unsynced, rest);
+    }
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        for (int r = 0; r < HA_HOST_RESOURCES; r++) {
+            f->taken[n].amount[r] -= llround(all[n][r] + rest[n][r]);
+        }
+    }
+}
+
 void ha_fleet_list_usage(struct ha_fleet *f, const struct ha_design *design,
                          uint64_t n_wanted)
 {
     const struct ha_host *host = &design->host;
     const uint32_t n_running = ha_host_tenants_in_usage(design);
-    const uint32_t n_shown = dump_of(host)->n_tenants;
     ha_usage_sums *before =
         sim_arena_calloc(&f->arena, 2 * (size_t)f->n_nodes, sizeof(ha_usage_sums));
     ha_usage_sums *rest = before + f->n_nodes;
     const bool is_exact = f->is_plain || host->has_equal_pods;
 
     f->n_in_usage = n_running < n_wanted ? n_running : (uint32_t)n_wanted;
-    f->n_recognised = n_shown < f->n_in_usage ? n_shown : f->n_in_usage;
+    if (host->others != NULL && f->fate == NULL) {
+        ha_fleet_claim_pods(f, host, n_wanted);
+    }
     f->last_peer =
         sim_arena_calloc(&f->arena, dump_of(host)->n_groups + 1, sizeof(uint32_t));
     f->taken = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*f->taken));
@@ -305,22 +291,15 @@ void ha_fleet_list_usage(struct ha_fleet *f, const struct ha_design *design,
                            (is_exact ? (double)host->node[n].rounded_off[r] : 0);
         }
     }
-    f->is_coarse = f->is_coarse && is_fluid(f, host);
-    const uint32_t n_planes = f->n_in_usage - f->n_recognised;
-    const uint32_t n_workloads =
-        take_out_pods(f, host, before) ? n_planes : f->n_in_usage;
+    f->is_coarse = f->shows_no_pods && is_fluid(f, host);
+    const bool has_synced = take_out_pods(f, host, before);
 
+    f->n_unsynced = f->n_in_usage - (has_synced ? f->n_recognised : 0);
     memcpy(rest, before, f->n_nodes * sizeof(ha_usage_sums));
-    for (uint32_t k = 0; k < f->n_kinds && f->n_in_usage > 0; k++) {
-        const double share = f->kind[k].n_wanted / (double)n_wanted;
-
-        ha_fleet_take_out(f, &f->kind[k], share * n_planes, share * n_workloads, rest);
+    if (host->others != NULL) {
+        list_dump(f, host, rest);
     }
-    for (uint32_t i = 0; i < f->n_nodes * HA_HOST_RESOURCES; i++) {
-        f->taken[i / HA_HOST_RESOURCES].amount[i % HA_HOST_RESOURCES] -=
-            llround(rest[i / HA_HOST_RESOURCES][i % HA_HOST_RESOURCES]);
-    }
-    list_dump(f, host, before, rest);
+    take_out_sums(f, host, n_wanted, before, rest);
     if (f->is_plain && host->is_reshaped && host->others == NULL &&
         !host->has_equal_pods) {
         keep_pod_sizes(f, host, rest);

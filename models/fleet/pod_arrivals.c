@@ -10,10 +10,13 @@
  *                 That is how nodes are counted, and what becomes of a pool whose load
  *                 has grown, or whose nodes a what-if removes or resizes.
  *
- * So no count depends on where the pods happen to run, or on the name of their nodes'
- * type. Large pods get no head start. Only two kinds of pods do: those of a higher
- * priority, which would preempt the others, and those that are tied to a zone, which
- * the others leave room for over time.
+ * If pods are large, a count must hold in both ways (fleet.c). As they run, only the
+ * Pods of removed nodes then move. A pool whose nodes get another size has no current
+ * placement, but one of the same size keeps it. So the name of a type changes no count.
+ *
+ * In a fresh placement, large pods get no head start. Only two kinds of pods do: those
+ * of a higher priority, which would preempt the others, and those that are tied to a
+ * zone, which the others leave room for over time.
  *
  * A pod's random numbers follow from its size, and from the number of equal pods before
  * it in its pool. So neither its name nor the pods of another pool change them.
@@ -162,6 +165,11 @@ static bool waits_for_room(const struct ha_host *host, const struct ha_other_pod
     return false;
 }
 
+bool ha_pod_is_load(const struct ha_host *host, const struct ha_fleet_pod *pod)
+{
+    return !is_pending(pod) || waits_for_room(host, pod->source);
+}
+
 /* Is the pod a part of the control plane's own load? Nodes without taints also run
  * ordinary pods. */
 static bool is_of_control_plane(const struct ha_fleet *f, const struct ha_host *host,
@@ -281,8 +289,7 @@ static void add_growth(struct ha_fleet *f, const struct ha_host *host)
         const uint32_t k = g->n_seen++;
         const double half = pod.source != NULL ? 0.5 : 0; /* to round, or round down */
 
-        if ((is_pending(&pod) && !waits_for_room(host, pod.source)) ||
-            is_of_control_plane(f, host, &pod)) {
+        if (!ha_pod_is_load(host, &pod) || is_of_control_plane(f, host, &pod)) {
             continue;
         }
         pod.is_new = true;
@@ -326,6 +333,12 @@ static bool is_displaced(const struct ha_host *host, const struct ha_fleet_pod *
                                                 !p->reach.may[pod->node])));
 }
 
+static bool has_new_size(const struct ha_host *host, const struct ha_fleet_pod *pod)
+{
+    return pod->source != NULL && pod->source->is_displaced &&
+           !host->node[pod->node].has_kept_size;
+}
+
 /* Could the scheduler put a Pod on its own node again? If not, as on a cordoned node,
  * the Pod has no part in a fresh placement. */
 static bool could_return(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
@@ -349,14 +362,23 @@ static bool is_large(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
     return !ha_sched_could_hold(f->kind->tenant.sched, pod->node, &many);
 }
 
+static bool fits_retyped_node(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
+{
+    return pod->source->node >= 0 && could_return(f, pod) &&
+           ha_sched_load_lacks(f->kind->tenant.sched, f->kind->state, pod->node,
+                               pod->load) == HA_SCHED_N_RESOURCES;
+}
+
 /* Does a pod stay where it is? A node that is not Ready loses all its Pods but those
  * that are tied to it. A running Pod has its devices. */
 static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
                        const struct ha_fleet_pod *pod, bool is_fresh)
 {
-    if (pod->is_new || is_pending(pod) || is_displaced(host, pod) ||
-        (is_fresh && could_return(f, pod))) {
+    if (pod->is_new || is_pending(pod) || (is_fresh && could_return(f, pod))) {
         return false;
+    }
+    if (is_displaced(host, pod)) {
+        return !is_fresh && fits_retyped_node(f, pod);
     }
     if (ha_fleet_is_down(f, pod->node)) {
         return pod->source != NULL && pod->source->tie == HA_TIED_TO_NODE;
@@ -380,7 +402,8 @@ void ha_fleet_place_usage(struct ha_fleet *f, const struct ha_fleet_order *order
     }
     for (uint32_t i = 0; i < f->n_listed && host->others != NULL; i++) {
         if (order->is_fresh || f->load_frac > 1 || is_displaced(host, &f->listed[i])) {
-            is_fresh[pool_of(f, &f->listed[i])] = true;
+            is_fresh[pool_of(f, &f->listed[i])] |=
+                attempt != HA_AS_THEY_RUN || has_new_size(host, &f->listed[i]);
             f->needs_luck |= is_large(f, &f->listed[i]);
         }
     }
@@ -394,6 +417,7 @@ void ha_fleet_place_usage(struct ha_fleet *f, const struct ha_fleet_order *order
             f->listed[n_moving++] = pod;
         }
     }
+    f->n_kept = f->n_others;
     f->n_listed = n_moving;
     if (n_moving > 1) {
         qsort(f->listed, n_moving, sizeof(*f->listed), by_arrival);

@@ -3,6 +3,7 @@
 
 #include "models/design/host.h"
 #include "models/lint/lint_pods.h"
+#include "models/design/object_keys.h"
 
 uint32_t ha_lint_pool_of(struct ha_lint *lint, uint32_t group)
 {
@@ -16,6 +17,42 @@ uint32_t ha_lint_pool_of(struct ha_lint *lint, uint32_t group)
         if (group < end) {
             return pool;
         }
+    }
+}
+
+/* Raises one entry of whatIf.addNodes, which the user may have given too. */
+static void add_to_entry(struct ha_lint *lint, const char *key, uint32_t more)
+{
+    const struct ha_yaml *added = ha_lint_written(lint, "host.whatIf.addNodes");
+    int64_t given = 0;
+
+    (void)ha_yaml_int(ha_yaml_get(added, key), &given);
+    ha_lint_fix(lint, "host.whatIf.addNodes.%s=%d", ha_escaped_key(lint->arena, key),
+                (int)(given + more));
+}
+
+/* Adds nodes without any load to each zone of a group's pool. If the pool has only some
+ * zones, they are named, or else an equal pool in the others would grow too. */
+static void add_empty_nodes(struct ha_lint *lint, uint32_t group, uint32_t more)
+{
+    const struct ha_host *host = &lint->design->host;
+    const struct ha_yaml *zones =
+        ha_lint_written(lint, HA_LINT_TEXT(lint, "host.nodePools[%u].zones",
+                                           ha_lint_pool_of(lint, group)));
+    const struct ha_host_node *node = host->node;
+
+    while (node->group != group && node + 1 < host->node + host->n_nodes) {
+        node++;
+    }
+    const char *name = *node->pool != '\0' ? node->pool : node->name;
+
+    if (ha_yaml_count(zones) == 0 || zones->n == host->n_zones) {
+        add_to_entry(lint, name, more);
+        return;
+    }
+    for (uint32_t i = 0; i < zones->n; i++) {
+        add_to_entry(lint, HA_LINT_TEXT(lint, "%s@%s", name, zones->item[i]->text),
+                     more);
     }
 }
 
@@ -42,7 +79,11 @@ void ha_lint_grow_pool(struct ha_lint *lint, uint32_t group, uint32_t more)
         most > 0) {
         ha_lint_fix(lint, "%s.maxCount=%u", pool, now->max + more);
     }
-    ha_lint_fix(lint, "%s.count=%u", pool, now->count + more);
+    if (ha_host_usage(host) > 0) {
+        add_empty_nodes(lint, group, more);
+    } else {
+        ha_lint_fix(lint, "%s.count=%u", pool, now->count + more);
+    }
 }
 
 /* The list of an assumed host is not the user's, and a dump has no list at all. */
@@ -70,6 +111,9 @@ void ha_lint_add_node(struct ha_lint *lint, const struct ha_host_node *like,
     ha_lint_fix(lint, "host.nodes[%u].name=%s-more", at, like->name);
     ha_lint_fix(lint, "host.nodes[%u].zone=%s", at,
                 lint->design->host.zone[like->zone].name);
+    if (ha_lint_written(lint, "host.usage") != NULL) { /* It would add to the load. */
+        ha_lint_fix(lint, "host.nodes[%u].usage=0%%", at);
+    }
     for (size_t i = 0; i < sizeof(resources) / sizeof(resources[0]); i++) {
         ha_lint_fix(lint, "host.nodes[%u].capacity.%s=%s", at, resources[i],
                     ha_yaml_text(ha_yaml_get(capacity, resources[i]), "0"));

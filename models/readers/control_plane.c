@@ -397,8 +397,8 @@ static int check_zones(const struct ha_layers *l, const struct ha_yaml *tree,
 static int check_sense(const struct ha_layers *l, const struct ha_yaml *tree,
                        struct sim_err *err)
 {
-    static const char *const keys[] = {"nodes", "nodePools", "zones", "storageClasses",
-                                       "whatIf"};
+    static const char *const keys[] = {"nodes",          "nodePools", "zones",
+                                       "storageClasses", "whatIf",    "nodeType"};
     const struct ha_yaml *members = ha_yaml_at(l->control_plane, "etcd.members");
     int code = check_values(l, tree, err);
 

@@ -170,7 +170,7 @@ def check(program, seed):
         ordered[pool.name] = max(n, today)
         assert own["nodes_to_add"] == ordered[pool.name] - today, screen
         assert own["autoscaler_max"] == (pool.most * zones or None), screen
-        too_low = rf"for (the pool )?{pool.name} is too low"
+        too_low = rf"maximum for (the pool )?{pool.name} is \d+ nodes?, but"
         assert bool(re.search(too_low, screen)) == (0 < pool.most * zones < n), screen
         grown = rf"[Gg]row [^;:]*\b{pool.name}\b[^;:]* from {today} to {n} node"
         assert bool(re.search(grown, screen)) == (n > today), screen

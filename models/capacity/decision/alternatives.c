@@ -21,7 +21,7 @@ uint64_t ha_counted_pools(const struct ha_alternative *row)
     uint64_t workers = 0;
 
     for (uint32_t i = 0; i < row->c->pools->n; i++) {
-        workers |= row->c->pools->pool[i].node->is_worker ? HA_BIT_OF(i) : 0;
+        workers |= row->c->pools->pool[i].node->is_varied ? HA_BIT_OF(i) : 0;
     }
     return row->counts_workers ? workers : UINT64_MAX;
 }
@@ -107,11 +107,14 @@ struct ha_nodes_offer ha_alternative_offer(const struct ha_alternative *row)
 {
     const struct ha_provider *provider =
         ha_host_provider(&row->variant->target->design);
+    const struct ha_node_total total =
+        ha_pools_total(row->c->pools, row->size.pool, HA_ALL_POOLS);
 
     return (struct ha_nodes_offer){
         .n_nodes = row->size.n,
         .n_zones = row->c->today.n_zones,
         .cents = ha_alternative_cents(row),
+        .discount_frac = total.discount_usd_month / fmax(total.usd_month, 1),
         .grade = grade_of(&row->size),
         .known_usd = row->size.usd_month - row->size.guessed_usd_month,
         .guessed_usd = row->size.guessed_usd_month,
@@ -140,4 +143,64 @@ bool ha_is_assumed_empty(const struct ha_alternative *row)
 
     return !design->host.has_usage &&
            inside.amount[0] + inside.amount[1] + inside.amount[2] == 0;
+}
+
+bool ha_variant_is_retyped(const struct ha_fleet_variant *v)
+{
+    return *ha_yaml_text_at(v->target->design.host_values, "whatIf.nodeType") != '\0';
+}
+
+bool ha_resizes_assumed(struct sim_arena *arena, const struct ha_alternative *row)
+{
+    const struct ha_design *design = &row->variant->target->design;
+    const bool is_retyped =
+        row->c != &row->fleet->capacity || ha_variant_is_retyped(row->variant);
+
+    return is_retyped &&
+           ha_assumed_size(arena, design, HA_SIZE_MACHINE).sets_varied_load;
+}
+
+double ha_discounted_usd(const struct ha_alternative *row)
+{
+    const struct ha_node_total total =
+        ha_pools_total(row->c->pools, row->size.pool, ha_counted_pools(row));
+
+    return total.usd_month - total.discount_usd_month;
+}
+
+/* The search knows which pools are short only up to the reserve of its order. */
+bool ha_counted_have_room(const struct ha_alternative *row, const struct ha_capacity *c,
+                          enum ha_reserve reserve)
+{
+    if (c->today.has_room[reserve]) {
+        return true;
+    }
+    if (!row->counts_workers || c->order.n == 0 || reserve > ha_capacity_top(c)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        const bool is_short =
+            c->shortage[i].is_short && c->shortage[i].reserve <= reserve;
+        const bool is_stranded = reserve == HA_RESERVE_ZONE && c->use[i].is_stranded;
+
+        if (c->pools->pool[i].node->is_varied && (is_short || is_stranded)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+const struct ha_capacity *ha_counted_lacking(const struct ha_alternative *row)
+{
+    const struct ha_capacity *end = row->point + row->variant->growth->n_points;
+
+    for (const struct ha_capacity *c = row->lacking; c != NULL && c < end; c++) {
+        const bool is_elsewhere = c->today.lack == HA_LACKS_ROOM &&
+                                  ha_counted_have_room(row, c, ha_capacity_top(c));
+
+        if (c->today.lack != HA_LACKS_NOTHING && !is_elsewhere) {
+            return c;
+        }
+    }
+    return NULL;
 }

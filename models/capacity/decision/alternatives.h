@@ -73,4 +73,21 @@ bool ha_alternative_is_cheaper(const struct ha_alternative *a,
 /* Do a row's nodes seem to run only the design? Nobody has stated their load then. */
 bool ha_is_assumed_empty(const struct ha_alternative *row);
 
+/* Has a what-if given a variant another node type? */
+bool ha_variant_is_retyped(const struct ha_fleet_variant *v);
+
+/* Does a row give another type to nodes whose load is a share of an assumed size? How
+ * full the new nodes are is then unknown. */
+bool ha_resizes_assumed(struct sim_arena *arena, const struct ha_alternative *row);
+
+/* Returns the monthly price of a row's counted nodes after their automatic discount. */
+double ha_discounted_usd(const struct ha_alternative *row);
+
+/* Have the pools that a row counts room for a reserve, with one of its loads? */
+bool ha_counted_have_room(const struct ha_alternative *row, const struct ha_capacity *c,
+                          enum ha_reserve reserve);
+
+/* Returns the first load of a growth for which those pools are not enough, or NULL. */
+const struct ha_capacity *ha_counted_lacking(const struct ha_alternative *row);
+
 #endif

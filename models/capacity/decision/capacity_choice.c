@@ -46,6 +46,35 @@ static bool empties_pool_of(const struct ha_nodes_contest *c,
     return (o->empties & 1U << (other - c->offer)) != 0;
 }
 
+/* Only more zones buy tolerance. If a design tolerates a failure on one node type and
+ * not on another, its pods were spread by luck. */
+static bool tolerates_more(const struct ha_nodes_offer *o,
+                           const struct ha_nodes_offer *today)
+{
+    return o->grade > today->grade &&
+           (today->n_nodes == 0 || o->n_zones > today->n_zones);
+}
+
+static bool saves_clearly(double cents, double cents_to_beat)
+{
+    return cents <= (1 - CLEAR_SAVING) * cents_to_beat;
+}
+
+/* nines cannot know whether an account gets the automatic discounts. So a switch for
+ * the sake of its price must pay with them and without them. */
+static bool saves_only_on_list(const struct ha_nodes_contest *c,
+                               const struct ha_nodes_offer *o)
+{
+    const struct ha_nodes_offer *today = &c->offer[c->focus];
+
+    if (c->is_new || tolerates_more(o, today)) {
+        return false;
+    }
+    return saves_clearly(o->cents, c->cents_to_beat) &&
+           !saves_clearly(o->cents * (1 - o->discount_frac),
+                          c->cents_to_beat * (1 - today->discount_frac));
+}
+
 /* Returns what speaks against an offer, beside the best one so far. */
 static enum ha_nodes_objection objection_to(const struct ha_nodes_contest *c,
                                             const struct ha_nodes_offer *o,
@@ -66,6 +95,9 @@ static enum ha_nodes_objection objection_to(const struct ha_nodes_contest *c,
     if (o->lacks_memory) {
         return HA_NODES_LACK_MEMORY;
     }
+    if (o->lacks_gpus) {
+        return HA_NODES_LACK_GPUS;
+    }
     if (empties_pool_of(c, o, today)) {
         return HA_NODES_EMPTY_POOL;
     }
@@ -73,19 +105,10 @@ static enum ha_nodes_objection objection_to(const struct ha_nodes_contest *c,
     if (c->ignores_zones && has_fewer_zones) {
         return HA_NODES_LOSE_ZONE;
     }
-    return HA_NODES_ACCEPTABLE;
+    return saves_only_on_list(c, o) ? HA_NODES_LOSE_DISCOUNT : HA_NODES_ACCEPTABLE;
 }
 
 /* ---- zones and node types ---- */
-
-/* Only more zones buy tolerance. If a design tolerates a failure on one node type and
- * not on another, its pods were spread by luck. */
-static bool tolerates_more(const struct ha_nodes_offer *o,
-                           const struct ha_nodes_offer *today)
-{
-    return o->grade > today->grade &&
-           (today->n_nodes == 0 || o->n_zones > today->n_zones);
-}
 
 static bool beats(const struct ha_nodes_contest *c, const struct ha_nodes_offer *o,
                   const struct ha_nodes_offer *best)
@@ -99,7 +122,7 @@ static bool beats(const struct ha_nodes_contest *c, const struct ha_nodes_offer 
     if (tolerates_more(o, &c->offer[c->focus])) {
         return o->grade > best->grade || ha_nodes_are_cheaper(o, best);
     }
-    const bool saves = c->is_new || o->cents <= (1 - CLEAR_SAVING) * c->cents_to_beat;
+    const bool saves = c->is_new || saves_clearly(o->cents, c->cents_to_beat);
 
     return saves && ha_nodes_are_cheaper(o, best);
 }
@@ -189,6 +212,9 @@ static enum ha_nodes_outcome outcome_of(const struct ha_nodes_contest *c,
 {
     if (c->is_new && objection_to(c, best, best) != HA_NODES_ACCEPTABLE) {
         return HA_CHOICE_NONE_WORKS;
+    }
+    if (c->resizes_assumed) {
+        return HA_CHOICE_RESTS_ON_SIZE;
     }
     if (c->ask == HA_ASK_ENOUGH) {
         return HA_CHOICE_MADE;

@@ -30,6 +30,8 @@ enum ha_nodes_objection {
     HA_NODES_RISK_OUTAGE,
     HA_NODES_LACK_CPU, /* It has less of a resource that the stated load omits. */
     HA_NODES_LACK_MEMORY,
+    HA_NODES_LACK_GPUS,
+    HA_NODES_LOSE_DISCOUNT, /* It saves clearly only at list prices. */
     HA_NODES_EMPTY_POOL,
     HA_NODES_LOSE_ZONE
 };
@@ -38,7 +40,8 @@ enum ha_nodes_objection {
 struct ha_nodes_offer {
     uint32_t n_nodes; /* 0 if no number of nodes holds the load */
     uint32_t n_zones;
-    double cents; /* the cost by which alternatives are compared */
+    double cents;         /* the cost by which alternatives are compared */
+    double discount_frac; /* the share of that cost which some accounts do not pay */
     enum ha_count_grade grade;
     double known_usd, guessed_usd; /* the two parts of its monthly price */
     uint32_t empties; /* Bit i is set if it has no node in a pool of alternative i. */
@@ -46,7 +49,7 @@ struct ha_nodes_offer {
     bool is_short; /* True if the nodes that it starts with are not enough. */
     bool needs_autoscaler;
     bool loses_control; /* True if one failure can take down the control plane. */
-    bool lacks_cpu, lacks_memory; /* See enum ha_nodes_objection. */
+    bool lacks_cpu, lacks_memory, lacks_gpus; /* See enum ha_nodes_objection. */
     bool is_size_guess, is_price_guess;
     bool has_sites; /* True if its zones are sites, whose price no cost includes. */
     bool shrinks_unseen; /* True if its order shrinks nodes whose load is unknown. */
@@ -60,7 +63,8 @@ struct ha_nodes_contest {
     double cents_to_beat; /* its cost, or that of today's nodes if that is lower */
     bool is_new;          /* True if no nodes run today. */
     bool varies_type;
-    bool ignores_zones; /* True if the counts are only for a node failure. */
+    bool resizes_assumed; /* as in struct ha_capacity_decision */
+    bool ignores_zones;   /* True if the counts are only for a node failure. */
 };
 
 enum ha_nodes_outcome {
@@ -69,6 +73,7 @@ enum ha_nodes_outcome {
     HA_CHOICE_NONE_WORKS,
     /* There is a cheapest alternative, but one of these could overturn it. */
     HA_CHOICE_RESTS_ON_GUESS,
+    HA_CHOICE_RESTS_ON_SIZE,
     HA_CHOICE_RESTS_ON_SITE,
     HA_CHOICE_RESTS_ON_LOAD
 };

@@ -198,6 +198,9 @@ static bool may_save(struct sim_arena *arena, const struct ha_alternative *row)
     const bool is_tolerant =
         is_short ? ha_capacity_order(c)->is_tolerant : !c->today.has_stops;
 
+    if (ha_resizes_assumed(arena, row)) {
+        return false;
+    }
     for (enum ha_size_kind kind = 0; kind < HA_N_SIZE_KINDS; kind++) {
         if (ha_rests_on_size(arena, row, kind)) {
             return false;
@@ -270,13 +273,18 @@ static bool has_shortage(const struct ha_fleet_variant *v, bool is_growing)
            !ha_capacity_passes(v->growth->point, v->growth->n_points);
 }
 
-static struct ha_capacity_evidence gather_evidence(const struct ha_capacity_decision *d)
+static struct ha_capacity_evidence gather_evidence(struct sim_arena *arena,
+                                                   const struct ha_capacity_decision *d)
 {
     const struct ha_capacity *lacking = d->focus->lacking;
     struct ha_capacity_evidence e = {
         .keeps_shortage = d->planned == d->focus && lacking != NULL && !lacking->spills,
         .sizes_new_cluster = d->is_new && d->question.ask != HA_ASK_ENOUGH,
         .is_unread = d->unread != NULL,
+        /* The rows of --node-sizes are only counted, and get no verdict. */
+        .resizes_assumed = d->question.sizes->n > 0
+                               ? ha_resizes_assumed(arena, d->focus)
+                               : d->resizes_assumed,
         .is_load_unknown = d->focus->c->is_load_unknown};
 
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
@@ -327,6 +335,7 @@ ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question
     SIM_CHECK(d->n > 0);
     for (uint32_t i = 0; i < d->n; i++) {
         set_size(d, arena, &d->row[i]);
+        d->resizes_assumed |= ha_resizes_assumed(arena, &d->row[i]);
     }
     qsort(d->row, d->n, sizeof(*d->row), by_name);
     d->focus = find_focus(d);
@@ -338,7 +347,7 @@ ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question
     d->growth = d->focus->point != NULL ? d->focus->variant->growth : NULL;
     d->deciding = d->growth != NULL ? ha_growth_deciding(d->growth) : d->focus->c;
     find_order(d, arena);
-    d->verdict = ha_capacity_judge(gather_evidence(d));
+    d->verdict = ha_capacity_judge(gather_evidence(arena, d));
     d->lacking = find_lacking(d);
     return d;
 }

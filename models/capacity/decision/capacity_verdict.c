@@ -22,7 +22,7 @@ static enum ha_capacity_doubt find_doubt(struct ha_capacity_evidence e)
     if (e.is_load_unknown) {
         return HA_DOUBTS_LOAD;
     }
-    return HA_DOUBTS_NOTHING;
+    return e.resizes_assumed ? HA_DOUBTS_SIZE : HA_DOUBTS_NOTHING;
 }
 
 struct ha_capacity_verdict ha_capacity_judge(struct ha_capacity_evidence e)

@@ -13,13 +13,19 @@ struct ha_capacity_evidence {
     bool has_count;         /* Some row has a number of nodes that is enough. */
     bool is_unread; /* Assumed nodes stand in for those that the input describes. */
     bool is_load_unknown;
+    bool resizes_assumed; /* ha_resizes_assumed holds for a cluster that is judged. */
 };
 
 /* A miss gives exit code 3. */
 enum ha_capacity_miss { HA_MISSES_NOTHING, HA_MISSES_HEADROOM, HA_MISSES_ANY_COUNT };
 
 /* Without a miss, a doubt gives exit code 4. */
-enum ha_capacity_doubt { HA_DOUBTS_NOTHING, HA_DOUBTS_NODES, HA_DOUBTS_LOAD };
+enum ha_capacity_doubt {
+    HA_DOUBTS_NOTHING,
+    HA_DOUBTS_NODES,
+    HA_DOUBTS_LOAD,
+    HA_DOUBTS_SIZE
+};
 
 struct ha_capacity_verdict {
     enum ha_capacity_miss miss;

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "models/capacity/decision/capacity_decision.h"
+#include "models/design/instance_types.h"
 
 /* Above this ratio, two types differ only in what they reserve for the system. */
 #define ALIKE_FRAC 0.8
@@ -32,6 +33,39 @@ static bool offers_less(const struct ha_capacity_decision *d,
         }
     }
     return false;
+}
+
+/* Counts the GPUs of a pool by its instance type. Returns 0 if no table lists any. */
+static uint32_t count_gpus(const struct ha_pool_use *use)
+{
+    struct ha_instance_type type;
+
+    if (use->type == NULL || !ha_instance_type_find(use->type, &type)) {
+        return 0;
+    }
+    return use->n_nodes * (uint32_t)type.gpus;
+}
+
+/* A stated load does not say how many GPUs it needs, so another type must bring as many
+ * as today's does. A what-if knows the GPUs of only some types. */
+static bool may_lack_gpus(const struct ha_capacity_decision *d,
+                          const struct ha_alternative *row)
+{
+    if (!d->question.varies_type || d->is_new || row == d->focus || row->size.n == 0) {
+        return false;
+    }
+    const struct ha_pool_use *own = row->size.pool;
+    const struct ha_pool_use *today =
+        d->focus->size.n > 0 ? d->focus->size.pool : d->focus->c->use;
+
+    if (!d->focus->c->pools->pool->has_gpus) {
+        return false;
+    }
+    if (count_gpus(today) == 0 || count_gpus(own) == 0) {
+        return true;
+    }
+    return today->of[HA_SCHED_OF_DEVICES].requested == 0 &&
+           count_gpus(own) < count_gpus(today);
 }
 
 /* Has a row no node in a pool that has some in `all`? */
@@ -78,6 +112,7 @@ static struct ha_nodes_offer offer_of(struct sim_arena *arena,
 
     o.lacks_cpu = offers_less(d, row, HA_SCHED_OF_CPU);
     o.lacks_memory = offers_less(d, row, HA_SCHED_OF_MEMORY);
+    o.lacks_gpus = may_lack_gpus(d, row);
     o.shrinks_unseen = shrinks_unseen(d, row);
     if (d->question.varies_type) {
         o.is_size_guess |= ha_rests_on_size(arena, row, HA_SIZE_MACHINE) ||
@@ -98,6 +133,7 @@ struct ha_nodes_contest ha_capacity_contest(struct sim_arena *arena,
                                  .focus = (uint32_t)(today - d->row),
                                  .cents_to_beat = ha_alternative_cents(today),
                                  .is_new = d->is_new,
+                                 .resizes_assumed = d->resizes_assumed,
                                  .varies_type = d->question.varies_type,
                                  .ignores_zones = d->aim == HA_RESERVE_NODE};
 

@@ -37,7 +37,7 @@ const char *ha_workers_type(struct sim_arena *arena, const struct ha_host *host,
                               ? ha_size_name(arena, size.amount[0], size.amount[1])
                               : ha_node_type_words(arena, n);
 
-        if (n->is_worker) {
+        if (n->is_varied) {
             type = type == NULL || strcmp(type, own) == 0 ? own : "today's types";
         }
     }

@@ -14,6 +14,7 @@
 #include "models/design/fields.h"
 #include "models/design/node_edit.h"
 #include "models/text/source_line.h"
+#include "models/design/type_sizes.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -60,6 +61,27 @@ static const struct ha_host_node *node_of(const struct ha_host *host,
     return NULL;
 }
 
+/* Is the load of a pool or node of the settings a share of its CPUs or its memory? */
+static bool has_share(const struct ha_design *d, const struct ha_yaml *item)
+{
+    const struct ha_yaml *load = ha_yaml_get(d->host_values, "requests");
+
+    if (ha_yaml_is_null(load)) {
+        load = ha_yaml_get(item, "usage");
+    }
+    if (ha_yaml_is_null(load)) {
+        load = ha_yaml_get(d->host_values, "usage");
+    }
+    for (int k = 0; k < 2 && !ha_yaml_is_null(load); k++) {
+        const struct ha_yaml *entry = ha_usage_entry(load, ha_host_resources[k]);
+
+        if (ha_usage_amount(entry, k, INT32_MAX) != ha_usage_amount(entry, k, 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns the size that is assumed for a pool or node of the settings, or NULL. An
  * instance type settles all sizes but the disk. */
 static const char *amount_of(struct sim_arena *arena, const struct ha_design *d,
@@ -70,10 +92,18 @@ static const char *amount_of(struct sim_arena *arena, const struct ha_design *d,
     const struct ha_yaml *what_if = ha_yaml_get(d->host_values, "whatIf");
     const bool is_omitted = omits(item, usual, kinds[kind].key);
 
-    if (kind != HA_SIZE_DISK && *ha_yaml_text_at(what_if, "nodeType") != '\0') {
+    const bool is_retyped =
+        node->is_varied && *ha_yaml_text_at(what_if, "nodeType") != '\0';
+
+    if (kind == HA_SIZE_PODS && is_retyped) {
         return NULL;
     }
     if (kind == HA_SIZE_MACHINE) {
+        /* A what-if keeps the load, which a share of the assumed size may have
+         * given. */
+        if (ha_node_has_host_type(node) || (is_retyped && !has_share(d, item))) {
+            return NULL;
+        }
         return is_omitted || omits(item, usual, "memory") || d->host.is_default
                    ? ha_yaml_text_at(capacity_of(arena, item), "cpu")
                    : NULL;
@@ -85,21 +115,6 @@ static const char *amount_of(struct sim_arena *arena, const struct ha_design *d,
     }
     return ha_yaml_text_at(ha_yaml_at(node->object, "status.capacity"),
                            kinds[kind].key);
-}
-
-/* A what-if on the type is the shortest way to size all workers. But it keeps their
- * load, which a share of the assumed size has given. */
-static const char *setting_of(struct sim_arena *arena, const struct ha_host *host,
-                              const char *item, enum ha_size_kind kind)
-{
-    const char *first =
-        TEXT("host.%s.capacity.%s=%s", item, kinds[kind].key, kinds[kind].example);
-
-    if (kind != HA_SIZE_MACHINE) {
-        return first;
-    }
-    return host->has_usage ? TEXT("%s,host.%s.capacity.memory=32Gi", first, item)
-                           : "host.whatIf.nodeType=8x32Gi";
 }
 
 struct ha_assumed_size ha_assumed_size(struct sim_arena *arena,
@@ -133,15 +148,14 @@ struct ha_assumed_size ha_assumed_size(struct sim_arena *arena,
             continue;
         }
         /* With uneven zones, --nodes makes two pools, which the user does not see. */
-        const char *other = ha_source_is_flags(d->host.file) && kind != HA_SIZE_MACHINE
-                                ? size.setting
-                                : NULL;
+        const char *other = ha_source_is_flags(d->host.file) ? size.setting : NULL;
 
         size.amount = amount;
+        size.sets_varied_load |= node->is_varied && has_share(d, item);
         size.memory = ha_yaml_text_at(capacity_of(arena, item), "memory");
-        size.setting = setting_of(
-            arena, &d->host,
-            is_pool ? TEXT("nodePools[%u]", i) : TEXT("nodes[%u]", i - n_pools), kind);
+        size.setting =
+            TEXT("host.%s[%u].capacity.%s=%s", is_pool ? "nodePools" : "nodes",
+                 is_pool ? i : i - n_pools, kinds[kind].key, kinds[kind].example);
         if (other != NULL) {
             size.setting = TEXT("%s,%s", size.setting, other);
         }

@@ -16,9 +16,11 @@ struct ha_assumed_size {
     /* Such as "100Gi", or a machine's CPUs. It is NULL if the input gives that size for
      * every node. */
     const char *amount;
-    const char *memory;  /* of a machine */
-    bool is_partial;     /* True if the input gives that size for some nodes. */
-    const char *setting; /* The argument of --set that gives the real size. */
+    const char *memory; /* of a machine */
+    bool is_partial;    /* True if the input gives that size for some nodes. */
+    /* True if nodes that a what-if changes have a share of that size as their load. */
+    bool sets_varied_load;
+    const char *setting; /* The argument of --set that gives a disk or a pod limit. */
 };
 
 /* Returns what is assumed about one size of the nodes. The arena owns the texts. */

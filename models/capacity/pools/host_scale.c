@@ -21,7 +21,7 @@
  * several pools, or addNodes or minNodes is given, as these act after it. */
 static bool can_set_workers(const struct ha_pools *all, const struct ha_design *d)
 {
-    bool can = d->host.workers.n_zones > 0 &&
+    bool can = d->host.workers.n_zones > 0 && ha_picked_pool(d->host_values) == NULL &&
                ha_yaml_is_null(ha_yaml_at(d->host_values, "whatIf.addNodes")) &&
                ha_yaml_is_null(ha_yaml_at(d->host_values, "whatIf.minNodes"));
 
@@ -185,6 +185,10 @@ static void set_pool(struct ha_settings *out, struct sim_arena *arena,
     const uint16_t *from = s->today.n[i];
     const int each = in_zone(p, to, fmin);
     const bool is_even = each == in_zone(p, to, fmax);
+    /* A name without a zone also changes a twin, even one that whatIf.pool sets
+     * apart. */
+    const bool is_whole =
+        ha_picked_pool(d->host_values) == NULL || ha_pool_n_zones(p) == d->host.n_zones;
 
     if (is_even && i == 0 && s->sets_workers) {
         SET("host.whatIf.nodes=%d", each);
@@ -192,7 +196,8 @@ static void set_pool(struct ha_settings *out, struct sim_arena *arena,
             !ha_yaml_is_null(ha_yaml_at(d->host_values, "whatIf.maxNodes"))) {
             SET("host.whatIf.maxNodes=%d", each);
         }
-    } else if (is_even && in_zone(p, from, fmin) == in_zone(p, from, fmax)) {
+    } else if (is_even && is_whole &&
+               in_zone(p, from, fmin) == in_zone(p, from, fmax)) {
         add_nodes(out, arena, d, p->name, each - in_zone(p, from, fmin));
     } else {
         for (uint32_t z = 0; z < d->host.n_zones; z++) {

@@ -84,6 +84,9 @@ static int by_preference(const void *left, const void *right)
     const struct ha_pool *a = left;
     const struct ha_pool *b = right;
 
+    if (a->node->is_varied != b->node->is_varied) {
+        return a->node->is_varied ? -1 : 1;
+    }
     if (a->node->is_worker != b->node->is_worker) {
         return a->node->is_worker ? -1 : 1;
     }
@@ -98,7 +101,7 @@ static int by_preference(const void *left, const void *right)
 
 static bool has_max_nodes(const struct ha_design *design, const struct ha_pool *p)
 {
-    return p->node->is_worker &&
+    return p->node->is_varied &&
            *ha_yaml_text_at(design->host_values, "whatIf.maxNodes") != '\0';
 }
 
@@ -133,6 +136,20 @@ static bool states_maximum(const struct ha_design *design, const struct ha_pool 
     return most > 0 || has_max_nodes(design, p);
 }
 
+static bool offers_gpus(const struct ha_host_node *node)
+{
+    const struct ha_yaml *all = ha_yaml_at(node->object, "status.allocatable");
+
+    for (uint32_t i = 0; all != NULL && all->kind == HA_YAML_MAP && i < all->n; i++) {
+        const char *resource = all->entry[i].key;
+
+        if (ha_is_gpu(resource) && ha_node_devices(node, "allocatable", resource) > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool ha_pools_are_alike(const struct ha_pool *a, const struct ha_pool *b)
 {
     return a->kind == b->kind &&
@@ -155,6 +172,7 @@ static void relate(struct ha_pools *all, uint32_t i)
         }
         if (k < p->leader && other->leader == k && ha_pools_are_alike(other, p) &&
             other->node->is_worker == p->node->is_worker &&
+            other->node->is_varied == p->node->is_varied &&
             (other->zones & p->zones) == 0 && strcmp(other->type, p->type) == 0) {
             p->leader = k;
             other->zones |= p->zones;
@@ -174,7 +192,7 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
             ha_host_node_at(host, n < n_all ? n : n - n_all);
 
         /* The workers have the first turn, so that they are never left out. */
-        if (node->is_worker == (n < n_all) && is_for_sale(node) &&
+        if ((node->is_worker || node->is_varied) == (n < n_all) && is_for_sale(node) &&
             !ha_is_true_at(node->object, "spec.unschedulable") &&
             ha_pools_find(all, node) == all->n) {
             all->pool[all->n++] = (struct ha_pool){.type = ha_node_type(node->object),
@@ -195,6 +213,7 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
         p->has_usage = host->others != NULL || setting_of(design, p, "usage") != NULL ||
                        host->has_requests ||
                        !ha_yaml_is_null(ha_yaml_get(design->host_values, "usage"));
+        p->has_gpus = offers_gpus(p->node);
         p->n_least = number_in(p, HA_MIN_SIZE_LABEL);
         p->has_autoscaler = p->n_most > p->n_nodes || states_maximum(design, p);
         p->n_limit = has_max_nodes(design, p) ? 0 : number_in(p, HA_MAX_SIZE_LABEL);
@@ -379,6 +398,18 @@ static void note_type(struct ha_pool_use *use, struct sim_arena *arena,
     }
 }
 
+/* A spot node gets no automatic discount. */
+static void add_price(struct ha_pool_use *use, const struct ha_host_node *node)
+{
+    use->usd_month += node->price_usd_month;
+    use->has_list_price |= node->is_list_price;
+    if (node->is_price_estimate || node->has_guessed_discount) {
+        use->guessed_usd_month += node->price_usd_month;
+    } else {
+        use->discount_usd_month += node->price_usd_month * node->discount_percent / 100;
+    }
+}
+
 struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
                                      const struct ha_pools *pools, struct ha_fleet *f)
 {
@@ -401,13 +432,9 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
         use[i].n_nodes += n < f->n_nodes;
         if (n < f->n_nodes && !ha_node_is_dedicated(&host->node[n])) {
             use[i].n_in_zone[host->node[n].zone]++;
-            use[i].usd_month += host->node[n].price_usd_month;
-            use[i].guessed_usd_month +=
-                host->node[n].is_price_estimate || host->node[n].has_guessed_discount
-                    ? host->node[n].price_usd_month
-                    : 0;
+            add_price(&use[i], &host->node[n]);
         }
-        use[i].is_retyped = has_type && host->node[n].is_worker;
+        use[i].is_retyped = has_type && host->node[n].is_varied;
         use[i].is_stranded |= f->has_stranded[n];
     }
     const bool *is_confined = ha_pools_relate(use, pools, f, leader);
@@ -468,6 +495,7 @@ struct ha_node_total ha_pools_total(const struct ha_pools *all,
                 set.n_nodes += use[i].n_in_zone[z];
             }
             set.usd_month += use[i].usd_month;
+            set.discount_usd_month += use[i].discount_usd_month;
             set.guessed_usd_month += use[i].guessed_usd_month;
         }
     }

@@ -37,6 +37,7 @@ struct ha_pool {
     /* The number of today's nodes plus all that an autoscaler may add. */
     uint32_t n_most;
     bool has_autoscaler;
+    bool has_gpus;
     bool has_usage; /* True if the input gives its Pods or its usage, even one of 0. */
     uint32_t n_least; /* The minimum that the input declares for the pool, or 0. */
     /* The size above which its declared maximum must be raised, with or without an
@@ -55,7 +56,8 @@ struct ha_pools {
 };
 
 /* Lists the pools of a design's host, in the order in which nines prefers to grow them:
- * workers first, then the pool with more nodes, then the one with cheaper nodes. */
+ * the one that a what-if changes, then the workers, then the pool with more nodes, then
+ * the one with cheaper nodes. */
 const struct ha_pools *ha_pools_of(struct sim_arena *arena,
                                    const struct ha_design *design);
 
@@ -88,6 +90,9 @@ struct ha_pool_amounts {
     /* The part of that which needs room in this pool after any failure. It leaves out
      * the pods that may use another pool, or that a volume or a rule may hold back. */
     double confined;
+    /* What the input requests, wherever the pods are placed. Only today's pools have it
+     * (pool_requests.h). */
+    double given;
     double offer; /* The most that one node offers to the movable pods. */
     /* The amount that the movable pods can use in three cases: without a failure, after
      * the pool's largest nodes fail, and after its largest zone fails. The safety
@@ -104,7 +109,9 @@ struct ha_pool_amounts {
 struct ha_pool_use {
     uint32_t n_nodes, n_in_zone[HA_MOST_ZONES]; /* These count only its own nodes. */
     double usd_month;
-    double guessed_usd_month; /* The part of that price which is an estimate. */
+    double guessed_usd_month;  /* The part of that price which is an estimate. */
+    double discount_usd_month; /* The automatic discount that it leaves out. */
+    bool has_list_price;
     /* As ha_node_type_words has it; "mixed" if the nodes differ; NULL without any. */
     const char *type;
     bool is_retyped;  /* True if a what-if has given all its nodes one type. */
@@ -155,7 +162,8 @@ struct ha_node_total {
     uint32_t n_in_zone[HA_MOST_ZONES];
     uint32_t n_zones; /* that have a node */
     double usd_month;
-    /* The parts of this price and of the next that are estimates. */
+    double discount_usd_month; /* as in struct ha_pool_use */
+    /* The parts of usd_month and of total_usd_month that are estimates. */
     double guessed_usd_month, total_guessed_usd_month;
     double total_usd_month; /* of the whole cluster */
 };

@@ -18,6 +18,7 @@
 #include "models/capacity/search/most_usage.h"
 #include "models/capacity/search/part_sizing.h"
 #include "sim/check.h"
+#include "models/capacity/pools/pool_requests.h"
 
 /* ---- the whole cluster ---- */
 
@@ -214,6 +215,7 @@ static const struct ha_pool_use *measure_today(const struct ha_size_search *s,
             }
         }
     }
+    ha_pools_add_requests(use, s->scale.pools, &s->scale.design->host, f);
     return use;
 }
 

@@ -148,6 +148,7 @@ struct ha_capacity {
      * `short_of` is NULL if the pool cannot be smaller. */
     struct ha_pool_limit {
         const char *short_of;
+        const char *large_pod; /* It finds no gap although the sums fit; or NULL. */
         bool is_drain; /* True if only a drain needs that step, and no node failure. */
     } limit[HA_N_RESERVES][HA_MOST_POOLS];
     /* For each leader, the first reserve that today's placement of its pods lacks room
@@ -155,6 +156,7 @@ struct ha_capacity {
     struct ha_pool_shortage {
         enum ha_reserve reserve;
         const char *large_pod;
+        bool is_short; /* False if it lacks room for no reserve. */
     } shortage[HA_MOST_POOLS];
     /* If the load is unknown: the usage, in percent, up to which each pool has each
      * reserve. */

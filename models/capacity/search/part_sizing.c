@@ -3,10 +3,10 @@
  * Finds three sizes of one part of the cluster (capacity_search.c). Each is the
  * least that passes one test (pool_sizing.c):
  *
- *   needed   has a reserve without any autoscaler. It follows from the load alone, so a
- *            dump's Pods are placed afresh. The largest reserve is sized first, and the
- *            smaller ones are lowered from it, so that no pool needs more nodes for a
- *            smaller failure.
+ *   needed   has a reserve without any autoscaler. A dump's Pods are placed afresh, and
+ *            large ones also as they run (fleet.c). The largest reserve is sized first,
+ *            and the smaller ones are lowered from it, so that no pool needs more nodes
+ *            for a smaller failure.
  *   order    makes no pool smaller than it is today. A pool that passes with its pods
  *            where they run stays, even if its zones are uneven, it relies on its
  *            autoscaler, or a fresh placement would need more nodes.
@@ -190,7 +190,7 @@ static void note_shortage(const struct ha_size_test *test,
     for (uint32_t i = 0; i < test->search->scale.pools->n && !t->has_room[r]; i++) {
         if (ha_test_has_pool(test, i)) {
             test->search->out->shortage[i] =
-                (struct ha_pool_shortage){r, t->large_pod[r]};
+                (struct ha_pool_shortage){r, t->large_pod[r], true};
         }
     }
 }

@@ -244,6 +244,7 @@ static void note_limit(const struct series *all, uint32_t i, int32_t x)
         const struct ha_size_trial *t = trial_at(all, x - 1);
 
         limit->is_drain = t->is_for_drain;
+        limit->large_pod = t->large_pod[test->reserve];
         limit->short_of = t->has_room[test->reserve] ? "room to spread the replicas"
                                                      : t->short_of[test->reserve];
     } else if (x > 1 && x == ceil(q.n_nodes / unit_of(test, i))) {

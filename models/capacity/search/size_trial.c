@@ -63,7 +63,7 @@ void ha_trial_note(struct ha_size_trial *t, struct ha_fleet *f,
     t->nodes.is_price_estimate = t->nodes.guessed_usd_month > 0;
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         t->nodes.is_size_estimate |= host->node[n].is_size_estimate;
-        t->nodes.is_arm |= host->node[n].is_worker && ha_node_is_arm(&host->node[n]);
+        t->nodes.is_arm |= host->node[n].is_varied && ha_node_is_arm(&host->node[n]);
     }
     /* What stops a virtual cluster in this placement needs no drill. */
     t->is_drilled[HA_RESERVE_NODE] = r->node.n_stopped > 0;

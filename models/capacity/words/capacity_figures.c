@@ -94,8 +94,22 @@ static bool is_as_full_as_today(const struct ha_capacity *c,
     return today.percent == then.percent && today.resource == then.resource;
 }
 
-/* A pool that the order leaves alone may still have a saving. The nodes whose fullness
- * the screen gives always have a set, with the same figure. */
+/* Does a set show the same nodes as another, and as full? A pool that shares its pods
+ * gets emptier or fuller as the others change. */
+static bool shows(const struct ha_capacity *c, const struct ha_node_set *set,
+                  const struct ha_node_set *other, uint64_t pools)
+{
+    if (memcmp(set->sum.n_in_zone, other->sum.n_in_zone, sizeof(set->sum.n_in_zone)) !=
+        0) {
+        return false;
+    }
+    return set->size != NULL || !c->use[__builtin_ctzll(pools)].is_shared ||
+           is_as_full_as_today(c, other->size, pools);
+}
+
+/* A pool that the order leaves alone may still have a saving, or a count that only its
+ * autoscaler reaches. The nodes whose fullness the screen gives always have a set, with
+ * the same figure. */
 static void add_pool(struct ha_capacity_figures *f, struct sim_arena *arena,
                      const struct ha_capacity_summary *summary, uint64_t pools,
                      const char *name)
@@ -103,31 +117,35 @@ static void add_pool(struct ha_capacity_figures *f, struct sim_arena *arena,
     const struct ha_capacity_decision *d = summary->decision;
     const struct ha_capacity *c = d->focus->c;
     const struct ha_node_set today = set_at(arena, c, NULL, pools);
-    const struct ha_node_set needed =
-        set_at(arena, c, c->pools->n > 1 ? summary->table.kept : ha_capacity_advised(c),
-               pools);
+    const struct ha_node_set count = set_at(arena, c, ha_capacity_advised(c), pools);
+    const struct ha_node_set shown =
+        c->pools->n > 1 ? set_at(arena, c, d->order, pools) : count;
     const bool grows =
         set_at(arena, c, d->order, pools).sum.n_nodes > today.sum.n_nodes;
     const struct ha_node_set planned =
         set_at(arena, c, grows ? d->order : d->saving, pools);
-    struct ha_node_set *set =
+    struct ha_node_set *first =
         add_set(f, today, name, grows ? HA_SET_TOO_FEW : HA_SET_TODAY);
+    struct ha_node_set *last = first;
 
     if (planned.sum.n_nodes != today.sum.n_nodes) {
-        set = add_set(f, planned, name,
-                      grows || d->order == NULL ? HA_SET_RECOMMENDED : HA_SET_OTHER);
+        last = add_set(f, planned, name,
+                       grows || d->order == NULL ? HA_SET_RECOMMENDED : HA_SET_OTHER);
     }
-    if (needed.sum.n_nodes == 0 || d->growth != NULL) {
+    if (d->growth != NULL) {
         return;
     }
-    /* A pool that shares its pods gets emptier or fuller as the others change. */
-    if (memcmp(set->sum.n_in_zone, needed.sum.n_in_zone,
-               sizeof(needed.sum.n_in_zone)) == 0 &&
-        (set->size != NULL || !c->use[__builtin_ctzll(pools)].is_shared ||
-         is_as_full_as_today(c, needed.size, pools))) {
-        set->fullness = needed.fullness;
-    } else {
-        add_set(f, needed, name, HA_SET_OTHER);
+    if (shown.sum.n_nodes > 0) {
+        if (shows(c, last, &shown, pools)) {
+            last->fullness = shown.fullness;
+        } else if (shows(c, first, &shown, pools)) {
+            first->fullness = shown.fullness;
+        } else {
+            last = add_set(f, shown, name, HA_SET_OTHER);
+        }
+    }
+    if ((c->left_to_autoscaler & pools) != 0 && count.sum.n_nodes > last->sum.n_nodes) {
+        add_set(f, count, name, HA_SET_OTHER);
     }
 }
 

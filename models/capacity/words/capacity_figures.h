@@ -5,9 +5,9 @@
 
 #include "models/capacity/words/capacity_table.h"
 
-/* Each pool has three rows at most. That is more than the alternatives and today
+/* Each pool has four rows at most. That is more than the alternatives and today
  * need. */
-#define HA_MOST_NODE_SETS (3 * HA_MOST_POOLS)
+#define HA_MOST_NODE_SETS (4 * HA_MOST_POOLS)
 
 /* What a set of nodes is to the decision. */
 enum ha_set_role {

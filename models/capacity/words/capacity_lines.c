@@ -6,11 +6,14 @@
  * an assumed size. Below the table follow the order, the saving, what more nodes do not
  * mend, and the assumptions. Each sentence only reads the decision.
  */
+#include <string.h>
+
 #include "models/capacity/words/capacity_summary.h"
 #include "models/text/printable.h"
 #include "sim/check.h"
 #include "models/design/node_edit.h"
 #include "models/text/source_line.h"
+#include "models/design/type_sizes.h"
 
 #define MOST_LINES (32 + HA_MOST_POOLS) /* without the warnings of the input */
 
@@ -26,7 +29,8 @@ void ha_line_add_both(struct ha_capacity_summary *summary, enum ha_screen_label 
     if (text != NULL || plain != NULL) {
         summary->line[summary->n_lines++] =
             (struct ha_capacity_line){label, text, plain};
-        summary->has_changes |= plain != NULL && label == HA_LABEL_WARNING;
+        summary->has_changes |=
+            plain != NULL && (label == HA_LABEL_WARNING || label == HA_LABEL_WHY);
     }
 }
 
@@ -116,6 +120,20 @@ static void add_lacking(struct ha_capacity_summary *summary, struct sim_arena *a
     }
 }
 
+/* Returns the flags that give the nodes their real size, up to that size. Unless a file
+ * describes the nodes, the flags need their number too. */
+static const char *size_flags(struct sim_arena *arena, const struct ha_alternative *row)
+{
+    const struct ha_target *running = row->variant->request.running;
+    const struct ha_host *host =
+        &(running != NULL ? running : row->variant->target)->design.host;
+
+    if (host->file == NULL || host->is_default || ha_source_is_flags(host->file)) {
+        return TEXT("--nodes %u --node-type ", host->n_nodes);
+    }
+    return "--node-type ";
+}
+
 static void add_assumed_size(struct ha_capacity_summary *summary,
                              struct sim_arena *arena, enum ha_size_kind kind)
 {
@@ -131,8 +149,10 @@ static void add_assumed_size(struct ha_capacity_summary *summary,
             (kind == HA_SIZE_MACHINE || ha_rests_on_size(arena, row, kind))) {
             ha_line_add_both(
                 summary, HA_IN_HEAD, TEXT("The figures assume %s.", words),
-                TEXT("The figures assume %s; give the real size as in --set %s.", words,
-                     ha_shell_word(size.setting).s));
+                TEXT("The figures assume %s; give the real size as in %s.", words,
+                     kind == HA_SIZE_MACHINE
+                         ? TEXT("%s8x32Gi", size_flags(arena, row))
+                         : TEXT("--set %s", ha_shell_word(size.setting).s)));
             return;
         }
     }
@@ -143,9 +163,10 @@ static const char *price_example(struct sim_arena *arena,
                                  const struct ha_alternative *row,
                                  const struct ha_node_sizes *sizes)
 {
-    const struct ha_host *host = &row->variant->target->design.host;
+    const struct ha_design *design = &row->variant->target->design;
     const struct ha_node_usage own = ha_node_capacity(row->c->pools->pool->node);
     const bool is_resized = row->c != &row->fleet->capacity;
+    const bool is_own = !is_resized && row->variant->is_current;
     const char *text = is_resized ? sizes->size[row->c - row->fleet->resized].text
                                   : ha_node_type(row->c->pools->pool->node->object);
     struct ha_instance_type type;
@@ -157,8 +178,13 @@ static const char *price_example(struct sim_arena *arena,
         text =
             TEXT("%gx%s", (double)type.mcpu / 1000, ha_exact_bytes(arena, type.bytes));
     }
-    const bool is_in_file =
-        !is_resized && row->variant->is_current && !ha_source_is_flags(host->file);
+    if (is_own && ha_assumed_size(arena, design, HA_SIZE_MACHINE).amount != NULL) {
+        return TEXT("%s8x32Gi=0.47/h", size_flags(arena, row));
+    }
+    if (is_own && ha_node_has_host_type(row->c->pools->pool->node)) {
+        return TEXT("--node-type %s=0.47/h", text);
+    }
+    const bool is_in_file = is_own && !ha_source_is_flags(design->host.file);
 
     return TEXT("%s%s=0.47/h", is_in_file ? "--set host.whatIf.nodeType=" : "", text);
 }
@@ -220,7 +246,10 @@ static void add_head(struct ha_capacity_summary *summary, struct sim_arena *aren
         ha_line_add(summary, HA_IN_HEAD,
                     "The search for the number of nodes was stopped.");
     }
-    if (d->choice.outcome == HA_CHOICE_RESTS_ON_GUESS) {
+    if (d->choice.outcome == HA_CHOICE_RESTS_ON_SIZE) {
+        ha_line_add(summary, HA_IN_HEAD,
+                    "Nothing is chosen until the real node size is known.");
+    } else if (d->choice.outcome == HA_CHOICE_RESTS_ON_GUESS) {
         add_guess(summary, arena);
     } else if (d->choice.outcome == HA_CHOICE_RESTS_ON_SITE) {
         ha_line_add(
@@ -263,6 +292,107 @@ static void add_head(struct ha_capacity_summary *summary, struct sim_arena *aren
     }
 }
 
+/* Does the headline name this pod already, as the reason for an order? */
+static bool is_in_headline(const struct ha_capacity_decision *d, const char *pod)
+{
+    const struct ha_capacity *c = d->deciding;
+
+    if (d->n > 1 || d->order == NULL || d->is_new) {
+        return false;
+    }
+    const uint32_t worst = ha_worst_pool(c);
+    const char *named = c->shortage[worst].large_pod;
+
+    return named != NULL && !c->use[worst].is_shared && strcmp(named, pod) == 0;
+}
+
+/* Names a large pod that makes a count higher than the sum of the requests would. */
+static void add_large_pod(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *row = d->planned != NULL ? d->planned : d->focus;
+    const struct ha_capacity *c = row->c;
+
+    for (enum ha_reserve r = ha_capacity_top(c); r > HA_RESERVE_FIT; r--) {
+        for (uint32_t i = 0; i < c->pools->n && c->needed[r].n > 0; i++) {
+            const char *pod = c->limit[r][i].large_pod;
+
+            if (pod != NULL && is_in_headline(d, pod)) {
+                return;
+            }
+            if (pod == NULL) {
+                continue;
+            }
+            const char *text = ha_row_sentence(
+                arena, d, d->question.ask == HA_ASK_ENOUGH ? NULL : row,
+                TEXT("a large pod of %s sets the %s count for %s: with fewer nodes, "
+                     "the free capacity can be too fragmented for that pod",
+                     pod, ha_reserve_name(arena, &c->today, r),
+                     ha_pool_words(arena, c->pools, i)));
+
+            /* Slides show only the count for the largest failure. */
+            ha_line_add_both(summary, HA_LABEL_WHY,
+                             r == ha_capacity_top(c) ? text : NULL, text);
+            return;
+        }
+    }
+}
+
+/* The first slide has the cost of the whole cluster, but draws only the pools that the
+ * what-if varies. So it names the other pools that this cost resizes. It has room for a
+ * count only if that is one pool. A pool that shares pods has another count in each
+ * row. */
+static void add_resized_pools(struct ha_capacity_summary *summary,
+                              struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
+    const char *list = NULL;
+    uint64_t resized = 0;
+
+    if (d->growth != NULL || row->size.n == 0) {
+        return;
+    }
+    for (uint32_t i = 0; i < row->c->pools->n; i++) {
+        const uint64_t pool = HA_BIT_OF(i) & ~ha_counted_pools(row);
+        const uint32_t n = ha_pools_total(row->c->pools, row->size.pool, pool).n_nodes;
+        const uint32_t today = ha_pools_total(row->c->pools, row->c->use, pool).n_nodes;
+
+        if (n != today) {
+            list = resized == 0 && !row->c->use[i].is_shared
+                       ? TEXT("%s to %s", ha_pools_name(arena, row->c->pools, pool),
+                              ha_counted(arena, n, "node"))
+                       : ha_pools_name(arena, row->c->pools, resized | pool);
+            resized |= pool;
+        }
+    }
+    if (list != NULL) {
+        ha_line_add_both(summary, HA_IN_HEAD, TEXT("Totals include scaling %s.", list),
+                         NULL);
+    }
+}
+
+/* A slide on numbers of nodes draws only those that run before a failure. If an
+ * autoscaler must add more, it also needs the count that the screen's table has. */
+static void add_required_count(struct ha_capacity_summary *summary,
+                               struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
+
+    if (d->question.ask != HA_ASK_ENOUGH || !row->c->pools->pool->has_autoscaler) {
+        return;
+    }
+    const uint32_t n = ha_counted_part(row, ha_capacity_advised(row->c)).n;
+
+    if (n > ha_counted_part(row, &row->size).n) {
+        ha_line_add_both(summary, HA_IN_HEAD,
+                         TEXT("Without the autoscaler, the %sload needs %u nodes.",
+                              d->growth != NULL ? "final " : "", n),
+                         NULL);
+    }
+}
+
 void ha_capacity_list_lines(struct ha_capacity_summary *summary,
                             struct sim_arena *arena)
 {
@@ -273,6 +403,9 @@ void ha_capacity_list_lines(struct ha_capacity_summary *summary,
         sizeof(*summary->line));
     summary->notes = ha_capacity_notes(arena, d, true);
     add_head(summary, arena);
+    add_resized_pools(summary, arena);
+    add_required_count(summary, arena);
+    add_large_pod(summary, arena);
     ha_capacity_add_orders(summary, arena);
     ha_capacity_add_warnings(summary, arena);
     for (enum ha_size_kind kind = 0;

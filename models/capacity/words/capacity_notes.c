@@ -105,6 +105,29 @@ static void note_nodes(struct noter *n)
     }
 }
 
+/* One note covers all rows. With an unknown load, only the slides show a price. */
+static void note_prices(struct noter *n)
+{
+    const struct ha_capacity_decision *d = n->d;
+    bool has_list_price = false;
+    bool has_discount = false;
+
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        const struct ha_pool_use *use = row->size.n > 0 ? row->size.pool : row->c->use;
+
+        for (uint32_t i = 0; i <= row->c->pools->n; i++) {
+            has_list_price |= use[i].has_list_price;
+            has_discount |= use[i].discount_usd_month > 0;
+        }
+    }
+    if (has_list_price && !(n->names_flags && d->focus->c->is_load_unknown)) {
+        note(n,
+             ha_assumed(HA_MAJOR, "list prices%s",
+                        has_discount ? ", before Google's sustained use discount" : ""),
+             NULL);
+    }
+}
+
 /* ---- failures ---- */
 
 static void note_drains(struct noter *n)
@@ -138,9 +161,9 @@ static void note_failures(struct noter *n, const struct ha_alternative *row)
              "that run before it");
     }
     if (n->design->host.margin_frac == 0) {
-        note(n, ha_assumed(HA_MAJOR, "no safety margin"),
-             "with another seed, a host that only just passes can fail; --set "
-             "host.margin=20% keeps a margin");
+        note(n, ha_assumed(HA_MAJOR, "no safety margin%s", flag(n, "--margin")),
+             "with another seed, a host that only just passes can fail; --margin "
+             "20% keeps a fifth of each node free");
     }
 }
 
@@ -164,7 +187,10 @@ static void note_usage(struct noter *n)
         }
     }
     if (c->pools->n > 1 && host->has_requests) {
-        note(n, ASSUMED("the stated load fills all pools equally at first"), NULL);
+        note(n,
+             ASSUMED("the stated load fills all pools%s equally at first",
+                     host->has_equal_pods ? " that can hold its pods" : ""),
+             NULL);
     }
 
     note(n,
@@ -179,8 +205,8 @@ static void note_dump(struct noter *n, const struct ha_other_pods *dump)
 
     note(n, HA_ASSUMED, "a claim without its PersistentVolume is a zonal disk");
     note(n, HA_ASSUMED,
-         "today's verdict keeps the dump's pods on their nodes; for each count, and "
-         "for a load that has grown, they are spread again in a random order");
+         "today's verdict keeps the dump's pods on their nodes; each count, and a "
+         "load that has grown, must hold when they are rescheduled in a random order");
     if (dump->n_unread > 0) {
         const char *pods = ha_counted(n->arena, dump->n_unread, "pod");
 
@@ -210,13 +236,13 @@ static void note_tenants(struct noter *n, bool has_usage)
     const struct ha_node_usage asked = ha_host_tenant_workload(n->design);
     const bool has_requests = asked.amount[0] + asked.amount[1] > 0;
 
-    if (f->n_in_usage > 0) {
+    if (f->n_in_usage > f->n_unmatched) {
         note(n, HA_ASSUMED,
              TEXT("%u of the %ss run today: %s is taken out of the usage for each",
-                  f->n_in_usage, n->design->nouns.tenant,
-                  f->n_recognised == f->n_in_usage ? "what the dump shows"
-                                                   : "what this design requests"));
-    } else if (has_usage) {
+                  f->n_in_usage - f->n_unmatched, n->design->nouns.tenant,
+                  n->design->host.others != NULL ? "what the dump shows"
+                                                 : "what this design requests"));
+    } else if (has_usage && f->n_in_usage == 0) {
         note(n, ASSUMED("all tenants are new%s", flag(n, "else --running N")), NULL);
     }
     /* Each pod gets the LimitRange's defaults. */
@@ -271,10 +297,14 @@ static void note_row(struct noter *n, const struct ha_alternative *row)
         !ha_host_provider(n->design)->has_cloud_controller) {
         note(n, LEFT_OUT("the cost of a site"), NULL);
     }
+    if (n->d->question.varies_type && row->c->pools->pool->has_gpus) {
+        note(n, ASSUMED("any GPU model suits the pods"), NULL);
+    }
     note_drains(n);
     if (c->n_parts > 0) {
         note_tenants(n, has_usage);
     }
+    note_prices(n);
     note_failures(n, row);
     if (c->n_parts == 0) {
         note_input(n, n->design->notes);

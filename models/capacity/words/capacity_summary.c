@@ -24,7 +24,7 @@ static void fill_table(struct ha_capacity_summary *summary, struct sim_arena *ar
         }
     } else if (d->row->c->pools->n > 1 && (has_months || d->growth == NULL)) {
         *t = ha_pool_rows(arena, d->row);
-        t->kept = d->saving != NULL ? d->saving : d->order;
+        t->kept = d->order;
     } else if (d->growth != NULL ||
                (d->saving == NULL &&
                 (d->order != NULL || !d->row->c->today.is_assumed) &&

@@ -35,7 +35,7 @@ struct ha_capacity_summary {
     const char *subtitle; /* What the title leaves out of the headline; or NULL. */
     struct ha_capacity_table table;
     const struct ha_capacity_figures *figures;
-    /* All other sentences of the first screen. Their labels are HA_IN_HEAD, Order,
+    /* All other sentences of the first screen. Their labels are HA_IN_HEAD, Why, Order,
      * Saving, Warning and Assumptions. */
     uint32_t n_lines;
     struct ha_capacity_line *line;
@@ -116,5 +116,8 @@ void ha_capacity_add_warnings(struct ha_capacity_summary *summary,
 /* Explains an outage that headroom does not prevent (outage_lines.c). */
 void ha_capacity_add_outage(struct ha_capacity_summary *summary,
                             struct sim_arena *arena);
+
+/* Returns the row against which the headline sets the chosen one (what_if_words.c). */
+const struct ha_alternative *ha_capacity_rival(const struct ha_capacity_decision *d);
 
 #endif

@@ -17,6 +17,7 @@
 #include "models/text/printable.h"
 #include "models/text/screen_widths.h"
 #include "sim/check.h"
+#include "models/capacity/pools/pool_requests.h"
 
 #define MOST_LISTED 4 /* pools in one cell */
 
@@ -101,6 +102,7 @@ static const char *const second_lines[N_COLUMNS] = {[AFTER_NODE] = "a node failu
                                                     [AFTER_ZONE] = "a zone outage",
                                                     [MOST_NODE] = "a node failure",
                                                     [MOST_ZONE] = "a zone outage",
+                                                    [MAXIMUM] = "max",
                                                     [EVICTED] = "if evicted"};
 
 const char *const ha_resource_words[] = {
@@ -141,16 +143,20 @@ static int fullness_column(const struct ha_capacity *c, enum ha_reserve failure)
     return (c->is_load_unknown ? MOST_NODE : AFTER_NODE) + (failure == HA_RESERVE_ZONE);
 }
 
-/* Says which failure a cluster has headroom for. */
-static const char *headroom_cell(struct sim_arena *arena, const struct ha_standing *s)
+/* Says which failure the counted pools of a row have headroom for. */
+static const char *headroom_cell(struct sim_arena *arena,
+                                 const struct ha_alternative *row)
 {
-    if (s->has_room[HA_RESERVE_ZONE] && s->n_zones > 1) {
+    const struct ha_standing *s = &row->c->today;
+
+    if (s->n_zones > 1 && ha_counted_have_room(row, row->c, HA_RESERVE_ZONE)) {
         return "zone outage";
     }
-    if (s->has_room[HA_RESERVE_NODE]) {
+    if (ha_counted_have_room(row, row->c, HA_RESERVE_NODE)) {
         return s->n_spare > 1 ? TEXT("%u nodes out", s->n_spare) : "node failure";
     }
-    return s->has_room[HA_RESERVE_FIT] ? "no failure" : "does not fit";
+    return ha_counted_have_room(row, row->c, HA_RESERVE_FIT) ? "no failure"
+                                                             : "does not fit";
 }
 
 static const char *cost_cell(struct sim_arena *arena, double usd, bool is_estimate)
@@ -207,8 +213,8 @@ static void fill_pool(struct cell *cell, struct sim_arena *arena,
     const struct ha_capacity *c = row->c;
     const struct ha_pool *p = row->pool;
     const uint32_t i = (uint32_t)(p - c->pools->pool);
-    const enum ha_sched_resource r = ha_pool_scarcest(&c->use[i]);
-    const double frac = ha_pool_requested_frac(&c->use[i], r);
+    const enum ha_sched_resource r = ha_pool_given_scarcest(&c->use[i]);
+    const double frac = ha_pool_given_frac(&c->use[i], r);
 
     cell[TYPE].text =
         p->n_nodes > 0 ? c->use[i].type : ha_node_type_words(arena, p->node);
@@ -220,9 +226,7 @@ static void fill_pool(struct cell *cell, struct sim_arena *arena,
         }
         return;
     }
-    /* A margin may push shared pods out of the pool in which they run today. */
-    cell[REQUESTED].text = frac > 0 && !c->is_unsized[i] && p->n_nodes > 0 &&
-                                   (c->today.margin_frac == 0 || !c->use[i].is_shared)
+    cell[REQUESTED].text = frac > 0 && !c->is_unsized[i] && p->n_nodes > 0
                                ? TEXT("%.0f%% %s", 100 * frac, ha_resource_words[r])
                                : "-";
     for (enum ha_reserve k = HA_RESERVE_NODE; k <= c->today.aim; k++) {
@@ -342,8 +346,9 @@ static void fill_alternative(struct cell *cell, struct sim_arena *arena,
                           : NULL;
     fill_counts(cell, arena, row,
                 row->months != NULL ? HA_N_RESERVES : HA_RESERVE_NODE);
-    if (row->months != NULL && ask != HA_ASK_CHEAPEST && a->lacking != NULL) {
-        cell[RUNS_OUT].text = date_cell(arena, (uint32_t)(a->lacking - now));
+    if (row->months != NULL && ask != HA_ASK_CHEAPEST &&
+        ha_counted_lacking(a) != NULL) {
+        cell[RUNS_OUT].text = date_cell(arena, (uint32_t)(ha_counted_lacking(a) - now));
     }
     if (ask != HA_ASK_CHEAPEST && a->size.eviction.n_nodes > 0) {
         cell[SPOT].text = TEXT("%u", a->size.eviction.n_nodes);
@@ -357,8 +362,7 @@ static void fill_alternative(struct cell *cell, struct sim_arena *arena,
     if (ask == HA_ASK_ENOUGH) {
         cell[ORDER] = count;
         cell[COST].text = cost;
-        cell[HEADROOM].text =
-            row->months == NULL ? headroom_cell(arena, &now->today) : NULL;
+        cell[HEADROOM].text = row->months == NULL ? headroom_cell(arena, a) : NULL;
         return;
     }
     if (row->months != NULL) {

@@ -52,7 +52,7 @@ struct ha_capacity_table {
      * NULL if the table has no such column. */
     const char *fullness_heading;
     bool has_star; /* True if any row has. */
-    /* In a table of pools, the cluster after the order and the saving; or NULL if
+    /* In a table of pools, the cluster after the order; or NULL if
      * today's stays. */
     const struct ha_nodes_needed *kept;
     bool has_counts; /* True if its periods show what is needed beside what runs. */

@@ -44,9 +44,9 @@ static const char *maximum_words(struct sim_arena *arena,
             const uint32_t last =
                 s->last != NULL && !is_named ? s->last->size.pool[i].n_nodes : n;
 
-            return TEXT("the maximum of %s for %s is too low: %u are needed%s%s",
-                        ha_counted(arena, pool->n_limit, "node"),
-                        ha_pool_words(arena, row->c->pools, i), n,
+            return TEXT("the maximum for %s is %s, but the plan has %u%s%s",
+                        ha_pool_words(arena, row->c->pools, i),
+                        ha_counted(arena, pool->n_limit, "node"), n,
                         p > s->period ? TEXT(" %s", ha_period_words(arena, p)) : "",
                         last > n ? TEXT(", and %u later", last) : "");
         }
@@ -73,29 +73,6 @@ static void add_maxima(struct ha_capacity_summary *summary, struct sim_arena *ar
         }
     }
     ha_line_add(summary, HA_LABEL_WARNING, all);
-}
-
-/* Explains why the order for a load leaves a pool below its count, if its uneven zones
- * are enough. Returns NULL otherwise. */
-static const char *uneven_words(struct sim_arena *arena,
-                                const struct ha_capacity_decision *d,
-                                const struct ha_capacity *c)
-{
-    const uint32_t *count = ha_capacity_advised(c)->count;
-
-    for (uint32_t i = 0;
-         i < c->pools->n && c->order.n > 0 && c->left_to_autoscaler == 0; i++) {
-        const uint32_t n = c->order.count[i];
-
-        if (n < count[i] && count[i] < n + ha_capacity_step(c, i) &&
-            (!c->use[i].is_shared || (d->order == NULL && d->growth != NULL))) {
-            return TEXT(
-                "The count of %u for %s assumes equal zones; %u will do for %s.",
-                count[i], ha_pool_words(arena, c->pools, i), n,
-                ha_tenants_words(arena, &c->today, c->n_tenants));
-        }
-    }
-    return NULL;
 }
 
 /* Explains a count that differs from what the pods need where they run today. */
@@ -190,7 +167,7 @@ static void add_drawbacks(struct ha_capacity_summary *summary, struct sim_arena 
          i++) {
         const struct ha_pool *p = &least->c->pools->pool[i];
 
-        if (p->n_nodes == 0 && p->node->is_worker && !least->is_current) {
+        if (p->n_nodes == 0 && p->node->is_varied && !least->is_current) {
             ha_line_add(summary, HA_LABEL_WARNING,
                         TEXT("With %s, the pool %s has no nodes.", least->name,
                              ha_pool_name(arena, p)));
@@ -216,6 +193,75 @@ static void add_unstated(struct ha_capacity_summary *summary, struct sim_arena *
     }
 }
 
+/* Says which running tenants, or which of their workloads, have no Pods in a dump. */
+static void add_unmatched(struct ha_capacity_summary *summary, struct sim_arena *arena,
+                          const struct ha_fleet *f)
+{
+    const struct ha_design *design = f->kind->tenant.design;
+    const char *noun = TEXT("running %s", design->nouns.tenant);
+    const bool has_workloads = f->kind->tenant.workload.n > 0;
+    const char *what = NULL;
+
+    if (f->n_unmatched > 0) {
+        what = ha_counted(arena, f->n_unmatched, noun);
+    }
+    if (has_workloads && f->n_unsynced > f->n_unmatched) {
+        ha_list_append(
+            arena, &what, " or ",
+            TEXT("the workloads of %s", ha_counted(arena, f->n_unsynced, noun)));
+    }
+    if (what != NULL && design->host.others != NULL) {
+        ha_line_add(summary, HA_LABEL_WARNING,
+                    TEXT("No Pods in the dump match %s, so that load counts as new%s.",
+                         what,
+                         design->host.has_unlisted_usage
+                             ? " unless the rest of the specified usage covers it"
+                             : ""));
+    }
+}
+
+static void add_idle_pool(struct ha_capacity_summary *summary,
+                          const struct ha_design *design)
+{
+    static const char *const keys[] = {"nodes", "maxNodes", "nodeType", "spot"};
+    const struct ha_yaml *what_if = ha_yaml_get(design->host_values, "whatIf");
+    bool acts = summary->decision->question.varies_workers;
+
+    for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++) {
+        acts |= !ha_yaml_is_null(ha_yaml_get(what_if, keys[i]));
+    }
+    if (!acts && ha_picked_pool(design->host_values) != NULL) {
+        ha_line_add_both(summary, HA_LABEL_WARNING, NULL,
+                         "This answer covers all pools: --pool applies only to a "
+                         "what-if on the node type, node count or spot share.");
+    }
+}
+
+/* The table has list prices. If a discount had a part in the choice, this gives the
+ * discounted prices of the two rows that it was between. */
+static void add_discount(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *row[] = {d->chosen, ha_capacity_rival(d)};
+    const char *list = NULL;
+    bool has_discount = false;
+
+    for (int i = 0; i < 2 && row[1]->size.n > 0; i++) {
+        const double usd = ha_discounted_usd(row[i]);
+
+        has_discount |= ha_alternative_offer(row[i]).discount_frac > 0;
+        ha_list_append(
+            arena, &list, ", vs. ",
+            TEXT("%s/mo with %s", ha_price_words(arena, usd, false), row[i]->name));
+    }
+    if (has_discount) {
+        ha_line_add(summary, HA_LABEL_WARNING,
+                    TEXT("After Google's automatic discount for self-serve accounts, "
+                         "the nodes%s cost %s.",
+                         d->growth != NULL ? " for the final load" : "", list));
+    }
+}
+
 void ha_capacity_add_warnings(struct ha_capacity_summary *summary,
                               struct sim_arena *arena)
 {
@@ -228,20 +274,16 @@ void ha_capacity_add_warnings(struct ha_capacity_summary *summary,
     add_maxima(summary, arena);
     add_other_pools(summary, arena);
     add_unstated(summary, arena);
+    add_idle_pool(summary, design);
+    add_unmatched(summary, arena, &today->fleet);
     ha_capacity_add_outage(summary, arena);
-    if (d->planned == focus && !d->is_new && (d->n == 1 || d->order == NULL)) {
-        const struct ha_growth *g = d->n == 1 ? d->growth : NULL;
-        const char *text = uneven_words(arena, d, focus->schedule.period->load);
-
-        /* The chart of a growth draws the count of every load. */
-        for (uint32_t i = 1; g != NULL && i < g->n_points && text == NULL; i++) {
-            text = uneven_words(arena, d, &g->point[i]);
-        }
-        ha_line_add_both(summary, HA_IN_HEAD, g != NULL ? text : NULL, text);
-    }
     add_luck(summary, arena);
     if (d->chosen != NULL) {
         add_drawbacks(summary, arena);
+    }
+    if (d->chosen != NULL && d->question.varies_type &&
+        d->question.ask == HA_ASK_CHEAPEST) {
+        add_discount(summary, arena);
     }
     add_eviction(summary, arena);
     ha_line_add(summary, HA_LABEL_WARNING,

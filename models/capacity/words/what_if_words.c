@@ -22,6 +22,8 @@ static const char *const objections[] = {
     [HA_NODES_RISK_OUTAGE] = "would not prevent an outage",
     [HA_NODES_LACK_CPU] = "may buy too little CPU",
     [HA_NODES_LACK_MEMORY] = "may buy too little memory",
+    [HA_NODES_LACK_GPUS] = "may have too few GPUs",
+    [HA_NODES_LOSE_DISCOUNT] = "has no clear saving after Google's discount",
     [HA_NODES_EMPTY_POOL] = "would leave a pool without nodes",
     [HA_NODES_LOSE_ZONE] = "would give up a zone"};
 
@@ -125,6 +127,14 @@ static const struct ha_alternative *extreme_of(const struct ha_capacity_decision
     return found;
 }
 
+const struct ha_alternative *ha_capacity_rival(const struct ha_capacity_decision *d)
+{
+    if (d->chosen == d->focus || d->is_new || d->focus->size.n == 0) {
+        return extreme_of(d, true, d->chosen);
+    }
+    return d->focus;
+}
+
 /* In a cluster without a design, pods that cannot move do not mark the count. A design
  * is drilled with only one node out. */
 static bool tolerates(const struct ha_alternative *row)
@@ -196,9 +206,7 @@ cheapest_words(struct sim_arena *arena, const struct ha_capacity_summary *summar
     const struct ha_capacity_decision *d = summary->decision;
     const struct ha_alternative *row = d->chosen;
     const bool stays = row == d->focus && !d->is_new;
-    const struct ha_alternative *rival = stays || d->is_new || d->focus->size.n == 0
-                                             ? extreme_of(d, true, row)
-                                             : d->focus;
+    const struct ha_alternative *rival = ha_capacity_rival(d);
     const char *objection = objections[d->choice.objection[rival - d->row]];
     const char *verb = d->question.varies_type && !d->is_new ? "Switch to" : "Use";
     const char *lead = TEXT("%s %s%s", stays ? "Keep" : verb, row->name,
@@ -306,11 +314,12 @@ static void set_title(struct ha_capacity_summary *summary, struct sim_arena *are
             TEXT("%s would be enough%s", ha_counted(arena, d->saving->n, "node"),
                  ha_price_change_words(arena, d->focus->c, NULL, d->saving));
         summary->subtitle = ha_capital(arena, reason);
-    } else if (d->n > 1 && d->chosen == NULL && summary->told == NULL) {
+    } else if (d->n > 1 && d->chosen == NULL && summary->told == NULL &&
+               d->verdict.doubt != HA_DOUBTS_SIZE) {
         /* The lead holds only for the rows that have a count. */
         summary->title =
             extreme_of(d, false, NULL)->size.n > 0 || d->unread != NULL ||
-                    d->choice.outcome >= HA_CHOICE_RESTS_ON_SITE
+                    d->choice.outcome >= HA_CHOICE_RESTS_ON_SIZE
                 ? words->lead
                 : ha_capital(arena, TEXT("%.*s", (int)strlen(reason) - 1, reason));
     } else if (strlen(words->lead) + strlen(reason) > MOST_TITLE_BYTES) {
@@ -340,7 +349,12 @@ void ha_capacity_word(struct ha_capacity_summary *summary, struct sim_arena *are
             false, "Not zone-tolerant",
             "all nodes are in one zone, so the counts cover only node failures."};
         summary->told = d->focus;
-    } else if (d->verdict.doubt != HA_DOUBTS_NOTHING) {
+    } else if (d->verdict.doubt == HA_DOUBTS_SIZE) {
+        summary->headline = (struct ha_capacity_words){
+            false, "Undecided",
+            "the load is a percentage of an assumed node size, so it cannot be "
+            "converted to another node type."};
+    } else if (d->verdict.doubt == HA_DOUBTS_LOAD) {
         summary->headline = (struct ha_capacity_words){
             false, "Undecided", "the input does not say how full the nodes are."};
         summary->told = d->focus;

@@ -40,7 +40,7 @@ EOF
     grep -q 'apps: ' "$BATS_TEST_TMPDIR/capacity.svg"
 }
 
-@test "with a margin, pools that share pods have no share of their own" {
+@test "with a margin, pools that share pods keep their own share" {
     eks 'desiredCapacity: 3' --usage 30% --set host.margin=20%
-    grep -E 'apps +m6i.large +- +6' <<<"$out"
+    grep -E 'apps +m6i.large +30% CPU +6' <<<"$out"
 }

@@ -210,7 +210,7 @@ then shrink in-a from 5 to 3 nodes; shrink in-b from 5 to 3 nodes:"
     nines fleet "$tmp/eks.yaml" --set host.usage=40% --growth 3%/month --charts "$tmp"
     out_has "Add 1 node to the pool c"
     grep -q 'a + b + c: [0-9 to]* (today: 2)' "$tmp/capacity.svg"
-    grep -qF 'a + b + c: 3' "$tmp/capacity.svg"
+    grep -qF 'a + b + c: 2 to 3' "$tmp/capacity.svg"
 }
 
 @test "new pods get on-demand nodes, although the spot pool is larger" {

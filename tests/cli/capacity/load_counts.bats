@@ -69,7 +69,7 @@ eks() {
     sized 3 '.pools[] | select(.name == "main").nodes_needed == {fit: 3, node_loss: 4, zone_loss: 6}' \
         "$tmp/own.yaml" -f "$eks" --tenants 5 --workload cpu=4
     nines fleet "$eks" --set 'host.nodePools[0].usage=10%'
-    says "own r5.xlarge - 6 - - -"
+    says "own r5.xlarge - 6 - - 6 -"
     says "You could shrink main from 18 to 3 nodes (1 per zone):"
 }
 
@@ -109,7 +109,7 @@ eks() {
     says "the control plane has one replica"
     says "Before month 2, grow the pool main from 3 to 6 nodes"
     says "The last of 2 orders, before month 10, leads to 9 nodes"
-    says "The maximum of 3 nodes for the pool main is too low"
+    says "The maximum for the pool main is 3 nodes, but the plan has"
 }
 
 @test "the screen of a growth is the same if JSON is exported, which drills every month" {

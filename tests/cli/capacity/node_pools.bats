@@ -32,7 +32,8 @@ eks() {
 @test "the order names its pool, and spare nodes are only a saving" {
     nines fleet $POOLS
     says "Add 3 nodes to the pool search"
-    says "> search r6i.xlarge 83% CPU 3 4 6 62% CPU 3"
+    says "> search r6i.xlarge 83% CPU 3 4 6 6 62% CPU 3"
+    says "apps m6i.2xlarge 21% CPU 6 3 3 6 31% CPU"
     says "shrink apps from 6 to 3"
     answers 3 '.sizes[0] | .order.nodes == 12 and .nodes_needed.zone_loss == 9' fleet $POOLS
     valid configs/schema/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
@@ -63,7 +64,7 @@ eks() {
     nines fleet $POOLS --set 'host.nodePools[1].usage=52%' --growth 10%/month
     says "Add 3 nodes to the pool search"
     says "before month 3 to cover a zone outage:"
-    says "The maximum of 3 nodes for search is too low: 6 are needed before month 3, and 9 later."
+    says "The maximum for search is 3 nodes, but the plan has 6 before month 3, and 9 later."
 }
 
 @test "a group with fewer nodes than zones grows into all of them, also from zero" {
@@ -112,12 +113,12 @@ eks() {
 
 @test "a group that is at its maximum has it named" {
     eks "{$BATCH, desiredCapacity: 3, maxSize: 3, $SCALES}" 10 3
-    says "The maximum of 3 nodes for the pool batch is too low: 9 are needed."
+    says "The maximum for the pool batch is 3 nodes, but the plan has 9."
 }
 
 @test "an order above maxSize says so without an autoscaler too, and one within it does not" {
     eks "{$BATCH, desiredCapacity: 3, maxSize: 8}" 10 3
-    says "The maximum of 8 nodes for the pool batch is too low: 9 are needed."
+    says "The maximum for the pool batch is 8 nodes, but the plan has 9."
     # A what-if is held against the same maximum, although its zones begin with more nodes.
     eks "{$BATCH, desiredCapacity: 9, maxSize: 9}" 12 3
     nines fleet "${files[@]}" --vary zones=3,4 --set host.usage=0%
@@ -295,13 +296,11 @@ strays() {
     done
 }
 
-@test "a count above today's nodes, which are enough, is explained" {
+@test "a count above today's nodes, which are enough, stands beside the plan" {
     # The load fills 2.5 nodes. Of 2 + 2 + 1 nodes, a zone outage leaves 3.
     nines fleet --nodes 5 --node-type 8x32Gi --zones 3 --usage 50%
     expect_code 0
-    says "The count of 6 for the workers assumes equal zones"
-    nines fleet --nodes 6 --node-type 8x32Gi --zones 3 --usage 50%
-    refute says "assumes equal zones"
+    says "100% 4 6 5 83% CPU"
 }
 
 @test "an AWS type has the same pod slots in flags and in an eksctl file" {

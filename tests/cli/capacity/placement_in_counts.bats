@@ -90,7 +90,7 @@ objects() {
     nines fleet "$tenant" "${load[@]}" --tenants 1..30
     says "with up to 12 virtual clusters"
     says "Order For 13 virtual clusters, grow the pool apps from 5 to 6 nodes"
-    says "6 are needed for 13 virtual clusters"
+    says "the plan has 6 for 13 virtual clusters"
     nines fleet "$tenant" "${load[@]}" --tenants 1..8
     expect_code 3
     says "with up to 12 virtual clusters. Cause: the control plane has one replica"

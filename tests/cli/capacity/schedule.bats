@@ -183,7 +183,7 @@ says() {
             {name: apps, instanceType: m5.xlarge, desiredCapacity: 3, maxSize: 30}]}'
     nines fleet $tenant -f "$tmp/eks.yaml" --tenants 6 --workload cpu=2,memory=1Gi
     says "to the pool apps"
-    refute says "too low"
+    refute says "The maximum for"
 }
 
 @test "a limit is not the load of the first month that is short" {
@@ -292,7 +292,7 @@ says() {
     grep -qF '>6*<' "$tmp/c/capacity.svg"
 }
 
-@test "no order takes back nodes of an earlier one, and an order above its count says why" {
+@test "no order takes back nodes of an earlier one, and a count holds where the pods run" {
     # The first of these generated dumps has pools that share large pods.
     PYTHONPATH=tests/census:tests/laws python3 -B -c 'import inputs, pathlib, sys
 inputs.write_inputs(" dump-338.yaml dump-510.yaml vcluster-642.yaml", pathlib.Path(sys.argv[1]))' "$tmp"
@@ -300,14 +300,14 @@ inputs.write_inputs(" dump-338.yaml dump-510.yaml vcluster-642.yaml", pathlib.Pa
         fleet "$tmp/dump-338.yaml" --growth 3%/month
     nines fleet "$tmp/vcluster-642.yaml" -f "$tmp/dump-510.yaml" --tenants 12 --workload cpu=0.5,memory=2Gi,pods=20
     says "from 6 to 14 nodes"
-    says "The plan leaves today's pods where they run."
+    says "You need 14 nodes"
     refute says "After an upgrade"
 }
 
-@test "uneven zones that last a year are explained beside a later count" {
+@test "uneven zones that last a year stay in the plan beside a later count" {
     # From 125% on, the load fills more than one node. N+2 is then 4, and equal zones take 6.
     nines fleet --nodes 4 --node-type m5.xlarge --usage 20% --growth 50%/year --set host.spareNodes=2
-    says "The count of 6 for the workers assumes equal zones; 4 will do for 127% of today's load."
+    says "12 150% 4 6 4 60% CPU"
 }
 
 @test "in two zones, an order leaves no pool to an autoscaler that it would halt" {

@@ -56,7 +56,7 @@ dump() {
     # 40 replicas take 20 CPU and the other pods 3: 6 workers, beside 3 tainted nodes.
     nines fleet "$app" -f "$dump" --vary replicas=40 --vary maxNodes=3 -j 1
     expect_code 3
-    refute out_has "too low"
+    refute out_has "The maximum for"
     nines fleet "$app" -f "$dump" --vary replicas=40 --vary maxNodes=1 -j 1
-    out_has "The maximum of 3 nodes for workers is too low"
+    out_has "The maximum for workers is 3 nodes, but the plan has"
 }

@@ -44,6 +44,8 @@ host() {
     expect_code 0
     holds '.nodes == 12'
     fleet $guide --set host.usage=75% --tenants 1 "${large[@]}"
+    expect_code 4 # The load is 75% of an assumed size.
+    fleet $guide --set host.usage=75% --tenants 1 "${large[@]}" --nodes 9 --node-type 4x16Gi
     expect_code 0
     holds '.nodes == 6'
 }

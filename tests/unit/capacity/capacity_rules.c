@@ -55,6 +55,22 @@ Test(capacity_rules, the_cheapest_type_wins)
          HA_CHOICE_RESTS_ON_GUESS,
          1,
          {{TODAY}, {CHEAP, .is_size_guess = true}}},
+        {"saves 29% of 30%",
+         HA_CHOICE_MADE,
+         0,
+         {{TODAY, .discount_frac = 0.3}, {NEEDS(9, 3, 639)}}},
+        {"saves 33% of 30%",
+         HA_CHOICE_MADE,
+         1,
+         {{TODAY, .discount_frac = 0.3}, {CHEAP}}},
+        {"equal discounts",
+         HA_CHOICE_MADE,
+         1,
+         {{TODAY, .discount_frac = 0.2}, {NEEDS(9, 3, 800), .discount_frac = 0.2}}},
+        {"only a discount",
+         HA_CHOICE_MADE,
+         0,
+         {{TODAY}, {NEEDS(9, 3, 950), .discount_frac = 0.3}}},
         {"an unknown load",
          HA_CHOICE_RESTS_ON_LOAD,
          1,
@@ -62,6 +78,15 @@ Test(capacity_rules, the_cheapest_type_wins)
 
     check((struct ha_nodes_contest){HA_ASK_CHEAPEST, .varies_type = true}, rows,
           sizeof(rows) / sizeof(*rows));
+}
+
+Test(capacity_rules, nothing_wins_by_an_assumed_size)
+{
+    static const struct row row = {
+        "cheaper", HA_CHOICE_RESTS_ON_SIZE, 1, {{TODAY}, {CHEAP}}};
+
+    check((struct ha_nodes_contest){HA_ASK_CHEAPEST, .resizes_assumed = true}, &row, 1);
+    check((struct ha_nodes_contest){HA_ASK_ENOUGH, .resizes_assumed = true}, &row, 1);
 }
 
 Test(capacity_rules, zones_win_by_price_or_tolerance)
@@ -107,6 +132,7 @@ Test(capacity_rules, an_objection_keeps_the_current_row)
                 {HA_NODES_RISK_OUTAGE, {NEEDS(6, 2, 600), .loses_control = true}},
                 {HA_NODES_LACK_CPU, {CHEAP, .lacks_cpu = true}},
                 {HA_NODES_LACK_MEMORY, {CHEAP, .lacks_memory = true}},
+                {HA_NODES_LACK_GPUS, {CHEAP, .lacks_gpus = true}},
                 {HA_NODES_EMPTY_POOL, {CHEAP, .empties = 1}},
                 {HA_NODES_LOSE_ZONE, {NEEDS(6, 2, 600)}}};
 
@@ -135,6 +161,7 @@ Test(capacity_rules, the_verdict_has_one_miss_and_one_doubt)
         {{.sizes_new_cluster = true}, {.miss = HA_MISSES_ANY_COUNT}},
         {{.sizes_new_cluster = true, .has_count = true, .has_shortage = true},
          {.miss = HA_MISSES_NOTHING}},
+        {{.resizes_assumed = true}, {.doubt = HA_DOUBTS_SIZE}},
         {{.is_load_unknown = true}, {.doubt = HA_DOUBTS_LOAD}},
         {{.is_load_unknown = true, .is_unread = true}, {.doubt = HA_DOUBTS_NODES}},
         {{.has_shortage = true, .is_unread = true},
