@@ -23,7 +23,7 @@ setup() {
         -j 1 --precision 30% --export json="$tmp/json"
     tr -s ' \n' ' ' <<<"$out" | grep -F 'Spot nodes alone are not recommended: all may be reclaimed'
     cp "$tmp/json" "$tmp/out"
-    is '.advice | (.summary.rows[0] | .current and .title == "today'"'"'s nodes") and .design == "spot: 0%"'
+    is '.advice | (.summary.rows[0] | .current and .name == "today'"'"'s nodes") and .design == "spot: 0%"'
     is '.designs | length == 2'
 }
 
@@ -32,7 +32,7 @@ setup() {
         --survive zone -o json
     expect_code 4 # as written, its zones are luck
     jq -e '[.advice.summary.rows[].downtime_min_per_year | .low > 47 and .high < 58] |
-        length == 4 and all' <<<"$out"
+        length == 5 and all' <<<"$out"
 }
 
 @test "a varied assumption recommends no design, in any output" {
