@@ -95,7 +95,7 @@ is() {
     is '[.cells[].cluster_usd_per_month / 7.305 | round] == [163, 237]'
     is 'all(.cells[]; .cost_usd_per_month < 200)'
     # The estimate for 4x64Gi is below the price of r6i, and must not win by that.
-    nines compare $guide --vary nodeType=r6i.xlarge,4x64Gi "${short[@]}"
+    nines compare $guide --nodes 9 --node-type r6i.xlarge --vary nodeType=r6i.xlarge,4x64Gi "${short[@]}"
     valid "$schemas/nines-compare-v1.schema.json" "$tmp/out"
     is '.advice | (.cluster_usd_per_month / 7.305 | round) == 237 and .cost_usd_per_month < 200'
 }
