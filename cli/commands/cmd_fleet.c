@@ -52,28 +52,32 @@ struct asked {
     struct cli_effort effort;
     struct cli_talk talk;
     struct cli_fleet_flags fleet;
-    struct cli_list vary;
-    const char *replicas, *survive;
+    struct cli_list vary, survive;
+    const char *replicas;
     struct sim_arena arena; /* settings made from flags, and the growth */
     const char *charts;
     struct cli_outputs outputs;
     bool is_plain; /* no design: the host is sized for its own load */
 };
 
-static int read_survive(struct asked *a)
+/* Of several values, a zone outage wins, because it includes a node failure. */
+static int read_survive(struct asked *a, const char *value)
 {
     struct sim_err err;
 
-    if (ha_is_among(a->survive, "node|zone")) {
-        a->fleet.survive = *a->survive == 'n' ? HA_RESERVE_NODE : HA_RESERVE_ZONE;
+    if (ha_is_among(value, "node|zone")) {
+        if (a->fleet.survive != HA_RESERVE_ZONE) {
+            a->fleet.survive = *value == 'n' ? HA_RESERVE_NODE : HA_RESERVE_ZONE;
+        }
         return CLI_PARSED;
     }
-    sim_err_set(&err, SIM_ERR_USAGE, "--survive: \"%.60s\" is not node or zone",
-                a->survive);
+    sim_err_set(&err, SIM_ERR_USAGE, "--survive: \"%.60s\" is not node or zone", value);
     sim_err_hint(&err, "for example: nines fleet%s --survive %s%s",
                  cli_other_arguments(&a->arena, "--survive", NULL),
-                 strstr(a->survive, "zone") != NULL ? "zone" : "node",
-                 strstr(a->survive, "drain") != NULL ? " --set host.spareNodes=2" : "");
+                 strstr(value, "zone") != NULL || a->fleet.survive == HA_RESERVE_ZONE
+                     ? "zone"
+                     : "node",
+                 strstr(value, "drain") != NULL ? " --set host.spareNodes=2" : "");
     return cli_fail(&err);
 }
 
@@ -84,7 +88,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "service", CLI_OPT_TEXT, &a->designs.input.service, "NAME", NULL,
          "of an application or a dump: the service to judge"},
         CLI_ROWS_FLEET(&a->fleet),
-        {0, "survive", CLI_OPT_TEXT, &a->survive, "LOSS", "node|zone",
+        {0, "survive", CLI_OPT_LIST, &a->survive, "LOSS", "node|zone",
          "failure to size for (default: zone, if there are several)"},
         {0, "replicas", CLI_OPT_TEXT, &a->replicas, "[NAME=]3,5,7", NULL,
          "a row for each of these numbers of replicas, as in compare"},
@@ -102,9 +106,10 @@ static int parse(int argc, char **argv, struct asked *a)
     struct sim_err err;
     int code = cli_parse(&usage, rows, argc, argv, &designs->words);
 
-    if (code == CLI_PARSED && a->survive != NULL) {
-        code = read_survive(a);
+    for (uint32_t i = 0; code == CLI_PARSED && i < a->survive.n; i++) {
+        code = read_survive(a, a->survive.item[i]);
     }
+    cli_list_release(&a->survive);
     if (code == CLI_PARSED) {
         /* With --tenants 5+20, a dump may be one of the designs. */
         cli_cluster_join(&designs->input, &designs->words,

@@ -486,9 +486,13 @@ struct ha_judgement ha_judge_design(struct sim_arena *arena,
                                     const struct ha_case *c)
 {
     const struct ha_target *target = c->own.target;
+    const struct ha_outcome own = drill(c, c->own, demand->survive);
+    /* A design that fails on empty nodes needs no drill on partly full ones. */
+    const bool fails = judge_loss(own, demand->survive) == HA_SLO_MISSED;
     struct ha_evidence e = {
-        .own = drill(c, c->own, demand->survive),
-        .input = ha_drilled_evidence_of(arena, *c, demand->survive),
+        .own = own,
+        .input = fails ? ha_input_evidence_of(arena, c)
+                       : ha_drilled_evidence_of(arena, *c, demand->survive),
         .lacks_recovery = !ha_recovery_meets(&target->recovery, &demand->recovery)};
 
     if (target->design.n_guesses == 0) {

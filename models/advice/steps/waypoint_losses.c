@@ -187,19 +187,29 @@ bool ha_waypoint_suffices(struct ha_waypoints *all, struct ha_waypoint *w,
 
 /* ---- comparing two designs ---- */
 
+static bool needs_luck(struct ha_input_evidence input, struct ha_tolerance failure)
+{
+    if (failure.has_drain) {
+        return input.drain_luck != NULL;
+    }
+    return ha_assured(failure.loss, input.luck) < failure.loss;
+}
+
 /* Does the design tolerate this failure under both readings, and without luck? Luck is
- * mostly read from the rules, so it is asked first. */
+ * mostly read from the rules, so it is asked first. The drills on partly full nodes
+ * need a further model, so they come last. */
 static bool assures(struct ha_waypoints *all, struct ha_waypoint *w,
                     struct ha_tolerance failure, bool is_glance)
 {
     struct ha_waypoint *const reading[] = {w, cautious_about_pods(w)};
     bool does = w->variant.refusal == NULL && reading[1]->variant.refusal == NULL;
+    bool is_loose = false;
 
     if (does && w->lint.design != NULL) {
-        const struct ha_input_evidence input = drill_evidence(w, failure);
+        const struct ha_input_evidence input = ha_waypoint_evidence(w);
 
-        does = failure.has_drain ? input.drain_luck == NULL
-                                 : ha_assured(failure.loss, input.luck) == failure.loss;
+        does = !needs_luck(input, failure);
+        is_loose = input.loose_losses != 0;
     }
     for (size_t i = 0; i < 2 && does; i++) {
         struct ha_drilled *known = &reading[i]->twin->drilled;
@@ -213,6 +223,9 @@ static bool assures(struct ha_waypoints *all, struct ha_waypoint *w,
                            all->runner.study.stop, failure, known);
         does =
             failure.has_drain ? known->survives_drain : known->survives >= failure.loss;
+    }
+    if (does && is_loose) {
+        return !needs_luck(drill_evidence(w, failure), failure);
     }
     return does;
 }

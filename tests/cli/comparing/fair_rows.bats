@@ -122,6 +122,8 @@ slide_says() {
     answers 3 '.advice.survive.loss == "zone,drain"' run $kubeadm --survive drain --survive zone "${short[@]}"
     answers 3 '.advice.survive.loss == "zone"' run configs/designs/kubeadm-3-nodes-1-zone.yaml \
         --survive zone --survive node "${short[@]}"
+    nines fleet --nodes 6 --node-type m6i.xlarge --usage 75% --survive zone --survive node
+    expect_code 3
 }
 
 @test "on-prem, an assumed volume stays in its zone, so a third site cuts the downtime" {
