@@ -7,6 +7,7 @@ recognise:
   - {images: [etcd], unless: &proxy [grpc-proxy, gateway start]}
   - mainImages: ["*etcd", etcd-amd64, etcd-arm64, etcd-arm, etcd-ppc64le, etcd-s390x]
     unless: *proxy
+  - {marks: [--listen-peer-urls], unless: *proxy} # in an image of another name
 behaviour: quorum
 members: [initial-cluster=]
 traits: [holdsState, readinessNeedsPeers, noRejoin, etcdStore, opensAlone]

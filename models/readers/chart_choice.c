@@ -93,10 +93,12 @@ static int translate(struct ha_layers *l, struct ha_design *design, struct sim_e
     ha_layers_note_as(l, HA_ASSUMED,
                       "values from before chart 0.20, read as for its %s chart",
                       old.distro);
-    ha_design_warn_as(design, HA_REMARK,
-                      "advice names today's keys; get them with the vCluster CLI 0.31: "
-                      "vcluster convert config --distro %s -f FILE",
-                      old.distro);
+    ha_design_warn_as(
+        design, HA_REMARK,
+        "the advice is for a current chart, so upgrade first; the vCluster "
+        "CLI 0.31 converts the keys: "
+        "vcluster convert config --distro %s -f FILE",
+        old.distro);
     ha_design_warn_as(design, HA_REMARK, "old keys translated: %s; ignored: %s",
                       old.used, old.ignored);
     return ha_schema_check_any(&l->chart, l->values, err);

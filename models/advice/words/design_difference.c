@@ -15,6 +15,7 @@
 #include "models/design/outside.h"
 #include "models/design/sites.h"
 #include "models/lint/migration.h"
+#include "models/readers/control_plane.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -87,6 +88,18 @@ static const char *workers_pool(const struct ha_host *host)
     return pool != NULL ? pool : "";
 }
 
+/* A machine with both an API server and an external etcd's member is simulated as two
+ * nodes. */
+static uint32_t count_machines(const struct ha_host *host)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < host->n_nodes; i++) {
+        n += *ha_node_label(host->node[i].object, HA_DOUBLE_LABEL) == '\0';
+    }
+    return n;
+}
+
 /* Adds the nodes and zones. Returns the words that end the sentence, or "". */
 static const char *add_host(struct ha_words *all, struct sim_arena *arena,
                             const struct ha_design *from, const struct ha_design *to)
@@ -104,7 +117,7 @@ static const char *add_host(struct ha_words *all, struct sim_arena *arena,
     } else if (has_others) {
         add_count(all, arena, from->host.workers.n, to->host.workers.n, "worker");
     } else {
-        add_count(all, arena, from->host.n_nodes, to->host.n_nodes,
+        add_count(all, arena, count_machines(&from->host), count_machines(&to->host),
                   to->host.is_dedicated && !is_one_per_node(to) ? "machine" : "node");
     }
     const uint32_t n_zones = ha_zones_in_use(&to->host, to->host.n_nodes);
@@ -113,7 +126,8 @@ static const char *add_host(struct ha_words *all, struct sim_arena *arena,
     if (to->host.n_zones != from->host.n_zones) {
         add_count(all, arena, ha_zones_in_use(&from->host, from->host.n_nodes), n_zones,
                   "zone");
-    } else if (to->host.n_nodes != from->host.n_nodes && n_zones > 1 && !has_others) {
+    } else if (count_machines(&to->host) != count_machines(&from->host) &&
+               n_zones > 1 && !has_others) {
         return TEXT(" in %u zones", n_zones);
     }
     return all->n > 0 && *end != '\0' ? TEXT("; %s", end) : end;

@@ -236,8 +236,31 @@ static const struct ha_yaml *find_datastore(struct translation *t)
     return NULL;
 }
 
-/* The address itself is not copied: it may hold a password. */
-static void put_external(struct translation *t, bool is_etcd,
+/* Returns an address without its login and its options, which may hold a password. Its
+ * host shows whether the store runs in the cluster. */
+static const char *without_secrets(struct translation *t, const char *address)
+{
+    const char *host = strstr(address, "://");
+    const char *scheme = host;
+
+    if (host == NULL) {
+        return "see-the-old-values";
+    }
+    while (scheme > address && scheme[-1] != '=') {
+        scheme--;
+    }
+    const int n_scheme = (int)(host - scheme);
+    const char *login_end = strrchr(host, '@');
+
+    if (login_end != NULL && login_end > host + strcspn(host, "?")) {
+        return "see-the-old-values"; /* What follows may be part of a password. */
+    }
+    host = login_end != NULL ? login_end + 1 : host + strlen("://");
+    return sim_arena_printf(t->arena, "%.*s://%.*s", n_scheme, scheme,
+                            (int)strcspn(host, " ?"), host);
+}
+
+static void put_external(struct translation *t, bool is_etcd, const char *address,
                          const struct ha_yaml *cause)
 {
     put_word(
@@ -246,7 +269,7 @@ static void put_external(struct translation *t, bool is_etcd,
     put_word(t,
              is_etcd ? STORE "etcd.external.endpoint"
                      : STORE "database.external.dataSource",
-             "see-the-old-values", cause);
+             without_secrets(t, address), cause);
 }
 
 static void choose_store(struct translation *t, bool has_etcd)
@@ -260,7 +283,7 @@ static void choose_store(struct translation *t, bool has_etcd)
         const struct ha_yaml *off = take(t, "etcd.disabled");
 
         if (is_word(off, "true")) {
-            put_external(t, true, off);
+            put_external(t, true, "", off);
         } else {
             put_word(t, STORE "etcd.deploy.enabled", "true",
                      ha_yaml_get(t->old, "etcd"));
@@ -276,8 +299,9 @@ static void choose_store(struct translation *t, bool has_etcd)
     if (item == NULL) {
         return;
     }
-    put_external(
-        t, strncmp(address, "http", 4) == 0 || strstr(address, "t=http") != NULL, item);
+    put_external(t,
+                 strncmp(address, "http", 4) == 0 || strstr(address, "t=http") != NULL,
+                 address, item);
     if (is_word(take(t, "enableHA"), "true")) { /* a Deployment */
         put_word(t, claim, "false", ha_yaml_get(t->old, "enableHA"));
     } else if (ha_yaml_at(t->out, claim) == NULL) {
