@@ -65,7 +65,7 @@ void ha_balancer_settle(struct ha_layers *l)
     }
 }
 
-bool ha_vip_spans_aws(const struct ha_design *design)
+bool ha_vip_spans_cloud(const struct ha_design *design)
 {
     const struct ha_vcluster *vc = &design->vcluster;
 
@@ -76,5 +76,5 @@ bool ha_vip_spans_aws(const struct ha_design *design)
 bool ha_balancer_is_doubted(const struct ha_design *design)
 {
     return design->n_guesses > 0 && design->host.is_dedicated &&
-           !ha_vip_spans_aws(design);
+           !ha_vip_spans_cloud(design);
 }

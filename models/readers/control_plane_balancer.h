@@ -14,7 +14,7 @@ void ha_balancer_settle(struct ha_layers *l);
 
 /* Returns true if the design's virtual IP would have to move between a cloud's
  * zones. */
-bool ha_vip_spans_aws(const struct ha_design *design);
+bool ha_vip_spans_cloud(const struct ha_design *design);
 
 /* Returns true if the design's API endpoint is in doubt. No further node or zone
  * removes that doubt, so it decides verdicts, but the search for a better design

@@ -23,6 +23,7 @@
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/chart/values.h"
 #include "models/design/syncer.h"
+#include "models/readers/host_notes.h"
 #include "sim/check.h"
 
 #define CP_KEYS   "controlPlane.statefulSet"
@@ -168,7 +169,7 @@ static void write_about(struct ha_design *design)
         design->host.is_dedicated
             ? sim_arena_printf(arena, " in %u zone%s", n_zones, n_zones == 1 ? "" : "s")
             : "",
-        vc->store->title);
+        ha_store_title(design));
     if (vc->store->is_etcd && !vc->store->is_in_replica && !vc->store->is_beside) {
         design->about = sim_arena_printf(
             arena, "%s x%u", design->about,

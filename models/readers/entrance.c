@@ -186,7 +186,7 @@ void ha_entrance_read(struct ha_layers *l, struct ha_design *design)
         ha_installed_doubt_servers(l, design);
     } else if (l->doubts_address && design->vcluster.cp->replicas > 1) {
         doubt_unknown(l, design);
-    } else if (ha_vip_spans_aws(design)) {
+    } else if (ha_vip_spans_cloud(design)) {
         doubt_vip(l, design);
     }
     if (ha_yaml_count(list) == 0) {

@@ -21,6 +21,7 @@
 #include "models/design/node_duties.h"
 #include "models/design/node_edit.h"
 #include "models/readers/apps/app_objects.h"
+#include "models/readers/control_plane.h"
 #include "models/readers/control_plane_balancer.h"
 #include "models/text/source_line.h"
 
@@ -358,6 +359,19 @@ void ha_machines_note(const struct ha_layers *l, struct ha_design *design)
                     "outage of its zone cuts off all of them. That is not simulated: "
                     "set vpc.nat.gateway to HighlyAvailable");
     }
+}
+
+static bool is_second_role(const struct ha_host_node *node)
+{
+    return *ha_node_label(node->object, HA_DOUBLE_LABEL) != '\0';
+}
+
+const char *ha_store_title(const struct ha_design *design)
+{
+    if (design->host.is_dedicated && find_node(&design->host, is_second_role) != NULL) {
+        return "etcd";
+    }
+    return design->vcluster.store->title;
 }
 
 static bool has_assumed_daemonsets(const struct ha_host_node *node)

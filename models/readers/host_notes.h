@@ -36,4 +36,8 @@ bool ha_is_from_set(const struct ha_yaml *value);
  * hypervisor, or a NAT gateway. */
 void ha_machines_note(const struct ha_layers *l, struct ha_design *design);
 
+/* Returns the name of a control plane's store for its description. An etcd that shares
+ * some machines with the API servers is neither stacked nor on its own nodes. */
+const char *ha_store_title(const struct ha_design *design);
+
 #endif

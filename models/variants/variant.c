@@ -18,6 +18,10 @@ const char *ha_replicas_title(struct sim_arena *arena, const struct ha_design *d
 {
     const char *name = ha_replicas_name(arena, design, n);
 
+    if (design->reading != NULL &&
+        ha_design_varied(design)->etcd_form == HA_ETCD_SAMPLE) {
+        return sim_arena_printf(arena, "a new %u-member etcd", n);
+    }
     return design->reading != NULL && design->reading->n_workloads > 1
                ? sim_arena_printf(arena, "%s of %s", name,
                                   ha_design_varied(design)->name)

@@ -116,7 +116,7 @@ static bool only_escapes_freeze(const struct ha_estimates *e,
  * needs a new cluster. */
 static bool cannot_move(const struct ha_design *now, const struct ha_design *next)
 {
-    return (ha_vip_spans_aws(next) && now->vcluster.balancer_usd_month > 0) ||
+    return (ha_vip_spans_cloud(next) && now->vcluster.balancer_usd_month > 0) ||
            (now->host.is_dedicated && !ha_host_lacks_size(now) &&
             now->vcluster.store == &ha_stores[HA_STORE_ETCD_EMBEDDED] &&
             next->vcluster.store == &ha_stores[HA_STORE_SQLITE]);

@@ -236,6 +236,7 @@ int ha_estimates_ask(struct ha_estimates *e, struct ha_comparison *c,
     /* So the current design has the total that `run` gives it. */
     c->teacher = current < c->n_targets && !e->all->is_direct ? current : 0;
     e->all->runner.experience = &c->target[c->teacher].experience;
+    e->all->has_sample = c->other_store != NULL && c->target[0].design.reading != NULL;
     e->premises.other_store = c->other_store;
     e->premises.assumption = c->assumption;
     e->premises.left_out = c->left_out;

@@ -161,7 +161,7 @@ static struct ha_waypoint *grow(struct ha_completion *c, struct ha_waypoint *w)
         note_rule(c, gives_zones(step) ? step->rule : "zones");
         return add_zones(c, w, n_zones);
     }
-    if (design->n_guesses > 0 && ha_vip_spans_aws(design)) {
+    if (design->n_guesses > 0 && ha_vip_spans_cloud(design)) {
         note_rule(c, "outside");
         c->outside = "a redundant load balancer";
         w = set_by_hand(c, w, "loadBalancer.kind=cloud");

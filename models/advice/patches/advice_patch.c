@@ -233,7 +233,8 @@ static void divide(struct ha_decision *d, struct ha_waypoint *root, struct ha_wo
     }
     replay(d, root, now);
     check(patch);
-    patch->has_changes = patch->words.n > 0;
+    patch->has_changes =
+        patch->words.n > 0 && (patch->has_diff || !d->path.all->has_sample);
 }
 
 struct ha_words ha_advice_rest(const struct ha_decision *d, struct sim_arena *arena)

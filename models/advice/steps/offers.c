@@ -11,6 +11,7 @@
 #include "models/lint/finding_words.h"
 #include "models/lint/migration.h"
 #include "models/lint/misplaced_volumes.h"
+#include "models/variants/shared_store.h"
 
 #define ZONES 3
 /* More members make writes slower and hardly prevent outages (etcd FAQ, "What is
@@ -414,6 +415,9 @@ void ha_offer_region(struct ha_offers *o)
 
 void ha_offers_list(struct ha_offers *offers, unsigned kinds)
 {
+    if (offers->all->has_sample && ha_needs_sample(offers->at->lint.design)) {
+        return;
+    }
 #define HA_STEP_KIND(name)                                                             \
     if ((kinds & HA_OFFER(name)) != 0) {                                               \
         ha_offer_##name(offers);                                                       \

@@ -193,7 +193,7 @@ uint32_t ha_etcd_members(const struct ha_design *design);
 uint32_t ha_extra_members(const struct ha_design *design);
 
 /* Returns `what`, which names the step, followed by the names of its key fixes. An
- * example is "run 3 nodes and give all API servers one virtual IP". */
+ * example is "run 3 nodes and spread etcd over the zones". */
 const char *ha_step_and_fix(struct sim_arena *arena, const struct ha_step *step,
                             const char *what);
 

@@ -205,6 +205,11 @@ void ha_step_find_price(const struct ha_waypoint *from, struct ha_step *step)
 
 bool ha_step_is_free(const struct ha_step *step)
 {
+    /* Several servers are of no use without it, so every row gets its load balancer. */
+    if (step->finding != NULL &&
+        step->finding->rule == &ha_lint_rules[HA_LINT_fixed_address]) {
+        return true;
+    }
     return step->needs == NULL && step->finding != NULL &&
            step->usd_month < (step->is_setting ? HA_LEAST_USD : -HA_LEAST_USD);
 }

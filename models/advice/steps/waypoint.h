@@ -65,6 +65,9 @@ struct ha_waypoints {
      * the user's options. Otherwise it comes from simulating both with the same
      * failures, for a limited number of events. */
     bool is_direct;
+    /* If true, the sample cluster is among the compared designs. The etcd that it
+     * replaces then stays as it is, and is offered no steps. */
+    bool has_sample;
     /* The error code of the first simulation that ran out of memory, or 0. After that
      * error, all simulations are skipped. */
     int rc;

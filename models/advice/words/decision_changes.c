@@ -14,6 +14,7 @@
 #include "models/advice/words/decision_words.h"
 #include "models/lint/finding_words.h"
 #include "models/lint/misplaced_volumes.h"
+#include "models/readers/apps/app_etcd.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/text/source_line.h"
 #include "sim/check.h"
@@ -24,6 +25,7 @@
 
 /* Parts of the settings whose effect ha_difference_words names. */
 #define STRUCTURAL                                                                     \
+    "fromSample=|"                                                                     \
     "eplicas=|nodes=|addNodes|members=|zones=|embedded.enabled=|deploy.enabled="
 
 #define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
@@ -394,7 +396,9 @@ static const char *place_words(const struct ha_decision *d, const struct change 
     const int first_line = d->row->finding.target->design.has_control_plane ? 2 : 1;
 
     if (place.line < first_line || c->n_workloads > 1 ||
-        strcmp(place.file, HA_CHART_DEFAULTS) == 0 || ha_source_is_flags(place.file)) {
+        strcmp(place.file, HA_CHART_DEFAULTS) == 0 ||
+        strcmp(place.file, HA_ETCD_SAMPLE_ORIGIN) == 0 ||
+        ha_source_is_flags(place.file)) {
         return "";
     }
     if (strcmp(place.file, *file) == 0) {

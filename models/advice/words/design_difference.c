@@ -14,6 +14,7 @@
 #include "models/design/node_edit.h"
 #include "models/design/outside.h"
 #include "models/design/sites.h"
+#include "models/lint/machine_migration.h"
 #include "models/lint/migration.h"
 #include "models/readers/control_plane.h"
 
@@ -133,34 +134,54 @@ static const char *add_host(struct ha_words *all, struct sim_arena *arena,
     return all->n > 0 && *end != '\0' ? TEXT("; %s", end) : end;
 }
 
+static void add_control_plane(struct ha_words *all, struct sim_arena *arena,
+                              const struct ha_design *from, const struct ha_design *to)
+{
+    if (!is_one_per_node(from) || !is_one_per_node(to)) {
+        add_count(all, arena, from->vcluster.cp->replicas, to->vcluster.cp->replicas,
+                  "API server");
+    }
+    if (from->vcluster.store != to->vcluster.store || ha_etcd_members(to) == 0) {
+        add_words(all, arena, store_words(arena, from), store_words(arena, to));
+    } else if (!is_one_per_node(from) || !is_one_per_node(to)) {
+        add_count(all, arena, ha_etcd_members(from), ha_etcd_members(to),
+                  "etcd member");
+    }
+    if (to->vcluster.store->is_in_replica && from->vcluster.store->is_in_replica &&
+        !from->vcluster.cp->has_volume && to->vcluster.cp->has_volume) {
+        add_words(all, arena, "ephemeral storage", "persistent volumes");
+    }
+    if (ha_migration_of_address(from) != NULL && to->vcluster.address_moves.is_set) {
+        add_words(all, arena, address_words(from), "a load balancer or virtual IP");
+    } else if (!from->vcluster.address_moves.is_set || to->vcluster.cp->replicas > 1) {
+        /* The last node can keep a virtual IP. */
+        add_words(all, arena, address_words(from), address_words(to));
+    }
+}
+
 const char *ha_difference_words(struct sim_arena *arena, const struct ha_design *from,
                                 const struct ha_design *to)
 {
     struct ha_words all = {.n = 0};
     const char *text = "go";
+    const char *replacement = NULL;
 
     if (from->has_control_plane && to->has_control_plane) {
-        if (!is_one_per_node(from) || !is_one_per_node(to)) {
-            add_count(&all, arena, from->vcluster.cp->replicas,
-                      to->vcluster.cp->replicas, "API server");
-        }
-        if (from->vcluster.store != to->vcluster.store || ha_etcd_members(to) == 0) {
-            add_words(&all, arena, store_words(arena, from), store_words(arena, to));
-        } else if (!is_one_per_node(from) || !is_one_per_node(to)) {
-            add_count(&all, arena, ha_etcd_members(from), ha_etcd_members(to),
-                      "etcd member");
-        }
-        /* The last node can keep a virtual IP. */
-        if (!from->vcluster.address_moves.is_set || to->vcluster.cp->replicas > 1) {
-            add_words(&all, arena, address_words(from), address_words(to));
-        }
+        add_control_plane(&all, arena, from, to);
     }
     for (uint32_t i = 0; i < from->n_workloads * to->n_workloads; i++) {
         const struct ha_workload *a = from->workload[i / to->n_workloads];
         const struct ha_workload *b = to->workload[i % to->n_workloads];
 
-        if (b != to->vcluster.cp && b != to->vcluster.etcd &&
-            strcmp(a->name, b->name) == 0) {
+        if (b == to->vcluster.cp || b == to->vcluster.etcd ||
+            strcmp(a->name, b->name) != 0) {
+            continue;
+        }
+        if (b->etcd_form == HA_ETCD_SAMPLE && a->etcd_form != HA_ETCD_SAMPLE) {
+            replacement =
+                TEXT("replace the %s %s with a new %u-member cluster",
+                     ha_yaml_text_at(a->object, "kind"), a->title, b->replicas);
+        } else {
             add_count(&all, arena, a->replicas, b->replicas,
                       TEXT("%s replica", b->title));
         }
@@ -173,6 +194,9 @@ const char *ha_difference_words(struct sim_arena *arena, const struct ha_design 
         text = TEXT("%s%s %s", text, i == 0 ? "" : mark, all.word[i]);
     }
     text = all.n > 0 ? TEXT("%s%s", text, end) : end;
+    if (replacement != NULL) {
+        return TEXT("%s%s%s", replacement, *text != '\0' ? "; " : "", text);
+    }
     return *text != '\0' ? text : NULL;
 }
 

@@ -13,6 +13,7 @@
 #include "models/analysis/cause_ranking.h"
 #include "models/capacity/words/capacity_words.h"
 #include "models/design/reading_words.h"
+#include "models/readers/host_notes.h"
 #include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
@@ -152,7 +153,7 @@ const char *ha_design_subject(struct sim_arena *arena, const struct ha_summary *
 
         products = or_also(arena, products, product_words(arena, t));
         if (t->design.has_control_plane) {
-            stores = or_also(arena, stores, t->design.vcluster.store->title);
+            stores = or_also(arena, stores, ha_store_title(&t->design));
         }
     }
     return stores != NULL ? TEXT("%s with %s", products, stores) : products;

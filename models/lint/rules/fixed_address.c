@@ -22,7 +22,7 @@ void ha_lint_fixed_address(struct ha_lint *lint)
     ha_lint_fix(lint, FAILOVER "=null");
     if (ha_is_cloud(lint->design->catalog.name) &&
         ha_lint_written(lint, "loadBalancer.vip") == NULL) {
-        ha_lint_fix(lint, "loadBalancer.kind=vip");
+        ha_lint_fix(lint, "loadBalancer.kind=cloud");
     }
     ha_lint_needs(lint, HA_FIX_HOST, NULL);
 }

@@ -16,6 +16,7 @@
 #include "models/design/live_pods.h"
 #include "models/readers/apps/app_data.h"
 #include "models/readers/apps/app_hosts.h"
+#include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
 
 #define URL_MARKS "clienturls|peerurls|initialcluster="

@@ -3,7 +3,10 @@
 #ifndef HA_APP_ETCD_H
 #define HA_APP_ETCD_H
 
-#include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_objects.h"
+
+struct ha_app;
+struct ha_app_part;
 
 /* The origin of the objects that replace such an etcd (readers/etcd_sample.h). */
 #define HA_ETCD_SAMPLE_ORIGIN "<etcd sample>"

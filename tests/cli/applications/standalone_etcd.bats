@@ -42,6 +42,14 @@ sample=configs/applications/etcd.yaml
     etcd 1 '' | cmp - "$t/kv.yaml"
 }
 
+@test "a cluster without volumes keeps its row, beside the sample of its size" {
+    nines compare tests/data/comparisons/etcd-on-empty-dir.yaml --replicas 3,5 --precision 50% --export "json=$t/answer"
+    jq -e '[.advice.summary.rows[] | [.quorum.members, .survives, .recommended]]
+        == [[3, "none", false], [3, "zone", true], [5, "zone", false]]' "$t/answer"
+    says "1. Replace the StatefulSet etcd with a new 3-member cluster"
+    refute out_has --fix
+}
+
 @test "members in separate Deployments vote together, and are replaced together" {
     for name in a b c; do
         store $name etcd 1 '' "args: ['--initial-cluster=a=http://a:2380,b=http://b:2380,c=http://c:2380']"

@@ -82,6 +82,17 @@ pauses() {
     refute out_has Migration
 }
 
+@test "in a cloud, one node's address gives way to the cloud's load balancer" {
+    k0s controller ''
+    answers 0 '.advice.set | contains(["nodes=3", "loadBalancer.kind=cloud"])' \
+        compare "$t/k0s.yaml" --replicas 1,3 --catalog gcp --precision 30%
+}
+
+@test "an etcd that shares machines is not said to have its own" {
+    printf '%s\n' '[kube_control_plane]' a b '[etcd]' a b c | file hosts.ini
+    answers 0 '.design.about | contains(", etcd x3")' run "$t/hosts.ini" "${quick[@]}"
+}
+
 @test "k0s on SQLite, or with the role single, needs a new cluster" {
     for row in 'single etcd controller\\+worker' 'controller kine SQLite'; do
         read -r role type words <<<"$row"

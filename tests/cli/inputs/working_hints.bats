@@ -40,6 +40,12 @@ load ../small_designs
     refute out_has --fix
 }
 
+@test "a step names the volumes that its new store brings" {
+    file values.yaml <<<'controlPlane: {statefulSet: {persistence: {volumeClaim: {enabled: false}}}}'
+    nines compare "$t/values.yaml" --replicas 1,3 --precision 50%
+    says "from ephemeral storage to persistent volumes"
+}
+
 @test "one pool's pod limit does not give another pool the limit of AWS" {
     file host.yaml <<<'{kind: Host, zones: [a], nodePools: [
         {name: apps, count: 4, capacity: {cpu: 32, memory: 128Gi}, usage: {cpu: 30%, memory: 30%, pods: 55}},
