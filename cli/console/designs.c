@@ -288,9 +288,6 @@ static const char *name_entry(const struct entry *entry, struct ha_target *targe
 static int load_target(struct ha_comparison *c, struct ha_variant *variant,
                        struct ha_target *target, struct sim_err *err)
 {
-    struct ha_variant files = *variant;
-    struct ha_design base;
-
     if (variant->request.replicas < 2) {
         return ha_target_load(&variant->request, target, err);
     }
@@ -304,16 +301,9 @@ static int load_target(struct ha_comparison *c, struct ha_variant *variant,
     if (rc == 0) {
         ha_target_release(target);
     }
-    files.request.replicas = 0;
-    if (ha_variant_read(&files, &base, err) == 0) {
-        const struct ha_shared_store shared =
-            ha_shared_store_find(&c->arena, &files.request, &base);
+    const char *note = ha_shared_store_offer(&c->arena, variant);
 
-        if (ha_shared_store_give(&shared, variant)) {
-            c->other_store = shared.note;
-        }
-        ha_design_release(&base);
-    }
+    c->other_store = note != NULL ? note : c->other_store;
     return ha_target_load(&variant->request, target, err);
 }
 

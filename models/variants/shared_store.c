@@ -108,3 +108,21 @@ bool ha_shared_store_give(const struct ha_shared_store *shared,
     }
     return gets_store;
 }
+
+const char *ha_shared_store_offer(struct sim_arena *arena, struct ha_variant *variant)
+{
+    struct ha_variant files = *variant;
+    struct ha_design base;
+    struct sim_err ignored;
+
+    files.request.replicas = 0;
+    if (ha_variant_read(&files, &base, &ignored) != 0) {
+        return NULL;
+    }
+    const struct ha_shared_store shared =
+        ha_shared_store_find(arena, &files.request, &base);
+    const bool is_given = ha_shared_store_give(&shared, variant);
+
+    ha_design_release(&base);
+    return is_given ? shared.note : NULL;
+}

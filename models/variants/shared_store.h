@@ -33,4 +33,8 @@ struct ha_shared_store ha_shared_store_find(struct sim_arena *arena,
 bool ha_shared_store_give(const struct ha_shared_store *shared,
                           struct ha_variant *variant);
 
+/* Takes both steps for a single variant. Returns the note if it got a store, or
+ * NULL. */
+const char *ha_shared_store_offer(struct sim_arena *arena, struct ha_variant *variant);
+
 #endif

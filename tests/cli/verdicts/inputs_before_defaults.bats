@@ -255,14 +255,14 @@ inventory() {
 }
 
 @test "law: a doubt that the recommended design does not have says whose it is" {
-    local doubt="it is assumed that kube-apiserver is reached at one node's address."
+    local doubt="it is assumed that kube-apiserver has an address that works in every zone."
 
     ask() {
-        nines compare "$t/hosts.ini" "$@" --survive node --years 2 --method biased --export json="$t/a.json"
+        nines compare "$t/plane.yaml" "$@" --survive zone --years 2 --method biased --export json="$t/a.json"
         jq -e '.designs[-1].other_reading.guesses | length == 1' "$t/a.json"
-        says "put the API servers behind a load balancer or virtual IP"
+        says "a redundant load balancer"
     }
-    inventory
+    file plane.yaml <<<'{kind: ControlPlane, catalog: aws, zones: [a, b, c], loadBalancer: {kind: vip}}'
     ask --replicas 3,5
     says "As configured, $doubt"
     ask --set nodes=1 --replicas 1,3
