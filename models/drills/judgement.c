@@ -398,6 +398,9 @@ static bool fails_when_busy(struct sim_arena *arena, const struct ha_case *c,
     request.may_not_fit = false;
     drills.ends_at_down = drills.skips_outside = true;
     drills.stop = c->stop;
+    if (c->own.drilled->is_glance) {
+        drills.n_placements = HA_GLANCE_PLACEMENTS;
+    }
     if (load_quietly(&request, &busy)) {
         fails = ha_placements_down(&busy, c->service, drills) > 0;
         ha_target_release(&busy);

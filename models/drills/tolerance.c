@@ -13,8 +13,6 @@
 #include "models/drills/outside_losses.h"
 #include "sim/check.h"
 
-#define GLANCE_PLACEMENTS 8
-
 /* ---- drills ---- */
 
 uint32_t ha_placements_down(const struct ha_target *target, const char *service,
@@ -65,7 +63,7 @@ static bool always_survives(const struct ha_target *target, const char *service,
 {
     struct ha_survival_request request = ha_survival_default(loss);
 
-    request.n_placements = is_glance ? GLANCE_PLACEMENTS : HA_PLACEMENTS;
+    request.n_placements = is_glance ? HA_GLANCE_PLACEMENTS : HA_PLACEMENTS;
     request.ends_at_down = true;
     request.stop = stop;
     return target->has_design &&

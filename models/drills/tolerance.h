@@ -32,6 +32,8 @@ struct ha_tolerance {
 #define HA_SURVIVES_CHOICES "none|node|zone|region|drain|zone,drain|region,drain"
 #define HA_DRAIN_WORDS      "a node failure during a drain"
 
+#define HA_GLANCE_PLACEMENTS 8
+
 /* A cache of what a design's drills have found so far. Initialise it with zeros. */
 struct ha_drilled {
     bool knows_zones, knows_node, knows_drain;

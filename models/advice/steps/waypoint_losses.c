@@ -153,15 +153,22 @@ const struct ha_workload *ha_waypoint_luck(const struct ha_waypoint *w)
 }
 
 /* Plays a failure on partly full nodes too, if no hard rule guards against it. */
-static struct ha_input_evidence drill_evidence(const struct ha_waypoint *w,
-                                               struct ha_tolerance failure)
+static struct ha_input_evidence
+drill_evidence(const struct ha_waypoint *w, struct ha_tolerance failure, bool is_glance)
 {
+    struct ha_case c = own_case(w);
+
+    if (is_glance) {
+        c.own.drilled = &w->twin->glanced;
+        c.own.drilled->is_glance = true;
+        c.own.drilled->busy_known |= w->twin->drilled.busy_known;
+    }
     if (!w->owner->drills_all_busy) {
         failure = w->owner->required;
     } else if (failure.has_drain) {
         failure.loss = HA_SURVIVES_NODE;
     }
-    return ha_drilled_evidence_of(&w->owner->arena, own_case(w), failure);
+    return ha_drilled_evidence_of(&w->owner->arena, c, failure);
 }
 
 enum ha_survives ha_waypoint_assures(struct ha_waypoints *all, struct ha_waypoint *w)
@@ -169,8 +176,9 @@ enum ha_survives ha_waypoint_assures(struct ha_waypoints *all, struct ha_waypoin
     const enum ha_survives drilled = ha_waypoint_survives(all, w);
     const struct ha_tolerance most = {.loss = drilled};
 
-    return w->lint.design != NULL ? ha_assured(drilled, drill_evidence(w, most).luck)
-                                  : drilled;
+    return w->lint.design != NULL
+               ? ha_assured(drilled, drill_evidence(w, most, false).luck)
+               : drilled;
 }
 
 bool ha_waypoint_suffices(struct ha_waypoints *all, struct ha_waypoint *w,
@@ -225,7 +233,7 @@ static bool assures(struct ha_waypoints *all, struct ha_waypoint *w,
             failure.has_drain ? known->survives_drain : known->survives >= failure.loss;
     }
     if (does && is_loose) {
-        return !needs_luck(drill_evidence(w, failure), failure);
+        return !needs_luck(drill_evidence(w, failure, is_glance), failure);
     }
     return does;
 }
