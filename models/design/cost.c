@@ -173,3 +173,11 @@ double ha_cost_among(const struct ha_cost *cost, double least_host)
 {
     return ha_cost_own(cost) + (cost->owns_host ? 0 : cost->host - least_host);
 }
+
+double ha_node_discount_usd_month(const struct ha_host_node *node)
+{
+    if (node->is_price_estimate || node->has_guessed_discount) {
+        return 0;
+    }
+    return node->price_usd_month * node->discount_percent / 100;
+}

@@ -33,4 +33,8 @@ double ha_cost_own(const struct ha_cost *cost);
  * own cost, and in full the nodes that this host does not have. */
 double ha_cost_among(const struct ha_cost *cost, double least_host);
 
+/* Returns the automatic discount that the node's price leaves out. A spot node gets
+ * none. */
+double ha_node_discount_usd_month(const struct ha_host_node *node);
+
 #endif

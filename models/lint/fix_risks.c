@@ -190,15 +190,20 @@ static bool guards_needed_pods(struct sim_arena *arena, const struct ha_design *
            ha_lint_budget_of(&lint, &pods).n_pods == pods.workload->replicas;
 }
 
+static bool has_cure(const struct ha_lint_finding *f, const char *cure)
+{
+    return f->cure != NULL && strcmp(f->cure, cure) == 0;
+}
+
 bool ha_fix_is_for_drains(const struct ha_lint_finding *f)
 {
-    return f->cure != NULL && strcmp(f->cure, HA_CURE_FOR_DRAINS) == 0;
+    return has_cure(f, HA_CURE_FOR_DRAINS) || has_cure(f, HA_CURE_FOR_SHARED_NODES);
 }
 
 void ha_fixes_demand_drains(struct ha_lint *lint, bool is_demanded)
 {
     for (uint32_t i = 0; is_demanded && i < lint->n; i++) {
-        if (ha_fix_is_for_drains(&lint->finding[i])) {
+        if (has_cure(&lint->finding[i], HA_CURE_FOR_DRAINS)) {
             lint->finding[i].is_note = false;
         }
     }
@@ -236,6 +241,9 @@ static const char *of_fix(struct sim_arena *arena, const struct ha_design *runni
         for (uint32_t i = 0; why == NULL && i < running->n_workloads; i++) {
             why = of_workload(arena, running, running->workload[i], f->fix[k], hint);
         }
+    }
+    if (why == NULL && has_cure(f, HA_CURE_FOR_SHARED_NODES)) {
+        return "a drain then hangs unless a new node joins first";
     }
     if (why == NULL && ha_fix_is_for_drains(f) && f->is_note) {
         return HA_WAITING_RISK;

@@ -17,6 +17,7 @@
 #include "models/design/sites.h"
 #include "models/design/workload_pods.h"
 #include "models/kube/kube_plan.h"
+#include "models/lint/fix_risks.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
 
@@ -319,6 +320,11 @@ static bool read_rule(struct search *s, const struct ha_lint_finding *f,
     const char *item = sim_arena_strndup(s->arena, setting,
                                          (size_t)(strchr(index, ']') + 1 - setting));
 
+    /* An earlier step adds this constraint, and that step has been judged. */
+    if (ha_fix_is_for_drains(f) &&
+        *value_after(s, f, item, "topologyKey", "") == '\0') {
+        return false;
+    }
     s->rule = (struct rule){
         spread != NULL ? SPREAD : APART,
         strcmp(value_after(s, f, item, "topologyKey", ""), HA_LINT_NODE_LABEL) == 0,

@@ -27,6 +27,7 @@
 
 #include <string.h>
 
+#include "models/design/workload_pods.h"
 #include "models/design/label_checks.h"
 #include "models/lint/fix_risks.h"
 #include "models/lint/misplaced_volumes.h"
@@ -220,8 +221,7 @@ uint32_t ha_lint_min_domains(const struct ha_lint_pods *pods, const char *key)
 /* Below minDomains, the scheduler allows only one pod in each domain. If a drained node
  * has several, the first stays Pending and a PodDisruptionBudget holds the rest, so the
  * drain never ends. A drain takes a zone away only with its last node, and never from a
- * StatefulSet, whose constraint counts cordoned nodes too. Nor does an upgrade take a
- * node away if its replacement joins first, which lets a quorum keep its spread. */
+ * StatefulSet, whose constraint counts cordoned nodes too. */
 void ha_lint_fix_min_domains(struct ha_lint *lint, const struct ha_lint_pods *pods,
                              const char *key, const char *path, uint32_t n_wanted)
 {
@@ -230,12 +230,10 @@ void ha_lint_fix_min_domains(struct ha_lint *lint, const struct ha_lint_pods *po
     const bool keeps_zones =
         is_zone(key) && (w->is_statefulset ||
                          ha_seating_count(lint->seating, w, false).n_even >= 2 * n);
-    const bool is_replaced_first =
-        !is_zone(key) && pods->quorum != NULL && lint->design->host.drain_surges;
 
     SIM_CHECK(n_wanted <= n);
-    if (n_wanted > 1 && (keeps_zones || is_replaced_first || n_wanted < n ||
-                         (w->replicas <= n && w->most_replicas <= n))) {
+    if (n_wanted > 1 &&
+        (keeps_zones || n_wanted < n || (w->replicas <= n && w->most_replicas <= n))) {
         ha_lint_fix(lint, "%s.minDomains=%u", path, n_wanted);
         if (n_wanted > ha_lint_enough_domains(pods)) {
             ha_lint_name_fix(lint, HA_CURE_FOR_DRAINS);
@@ -243,16 +241,9 @@ void ha_lint_fix_min_domains(struct ha_lint *lint, const struct ha_lint_pods *po
     }
 }
 
-void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
-                     const char *key)
+static void tighten_spread(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                           const char *key, int32_t at)
 {
-    const int32_t at = ha_lint_find_spread(pods, key);
-
-    if (at < 0 || pod_of(pods)->n_spreads == 0 || pods->scheduling == NULL ||
-        pods->is_dns ||
-        !(ha_lint_is_crowded(pods, key) || may_lose_domain(pods, key))) {
-        return;
-    }
     const char *path =
         HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD "[%d]", pods->scheduling, (int)at);
     const struct ha_spread *spread = &pod_of(pods)->spread[at];
@@ -298,5 +289,55 @@ void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
             path = ha_lint_fix_spread(lint, pods, key);
         }
         ha_lint_fix_min_domains(lint, pods, key, path, n_domains);
+    }
+}
+
+/* Five members on three nodes need all three, and gather on two while one is replaced.
+ * minDomains prevents that, but a drain then ends only if a new node joins first. So it
+ * is offered only where upgrades surge, and as a note whose risk the user must
+ * accept. */
+static void hold_shared_nodes(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                              int32_t at)
+{
+    const uint32_t n = domains_of(pods, HA_LINT_NODE_LABEL).n;
+    const char *path =
+        HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD "[%d]", pods->scheduling, (int)at);
+
+    if (pods->quorum == NULL || pods->workload->replicas <= n ||
+        ha_lint_enough_domains(pods) != n) {
+        return;
+    }
+    if (ha_lint_assumes_nodes(lint) || !ha_drains_surge(lint->design) ||
+        ha_volumes_surely_hold(
+            lint->design, pods->workload,
+            ha_seating_count(lint->seating, pods->workload, false).n_most > 1)) {
+        return;
+    }
+    if ((uint32_t)pod_of(pods)->spread[at].min_domains >= n ||
+        ha_lint_written(lint, path) == NULL) {
+        return;
+    }
+    ha_lint_add(lint, path,
+                "this constraint counts no node whose machine is being replaced, so "
+                "too many pods of %s can share one",
+                pods->title);
+    lint->finding[lint->n - 1].is_note = lint->n_dropped == 0;
+    ha_lint_fix(lint, "%s.minDomains=%u", path, n);
+    ha_lint_name_fix(lint, HA_CURE_FOR_SHARED_NODES);
+}
+
+void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                     const char *key)
+{
+    const int32_t at = ha_lint_find_spread(pods, key);
+
+    if (at < 0 || pod_of(pods)->n_spreads == 0 || pods->scheduling == NULL ||
+        pods->is_dns) {
+        return;
+    }
+    if (ha_lint_is_crowded(pods, key) || may_lose_domain(pods, key)) {
+        tighten_spread(lint, pods, key, at);
+    } else if (!is_zone(key)) {
+        hold_shared_nodes(lint, pods, at);
     }
 }

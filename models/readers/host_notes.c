@@ -271,7 +271,8 @@ static void note_requests(struct ha_design *design)
             design,
             ha_assumed(HA_DECISIVE, "no load but the stated one%s",
                        is_set ? ", so host.usage has no effect" : ""),
-            "the stated load replaces every usage, and fills all pools alike");
+            "the stated load replaces every usage, and equally fills all pools "
+            "that can hold its pods");
     }
 }
 
@@ -431,4 +432,10 @@ int ha_host_add_notes(struct ha_design *design, const struct ha_design_request *
     note_requests(design);
     warn_of_counts(design);
     return note_fargate(design, err);
+}
+
+struct ha_note_tag ha_list_prices_tag(enum ha_note_weight weight, bool has_discount)
+{
+    return ha_assumed(weight, "list prices%s",
+                      has_discount ? ", before Google's sustained use discount" : "");
 }

@@ -40,4 +40,7 @@ void ha_machines_note(const struct ha_layers *l, struct ha_design *design);
  * some machines with the API servers is neither stacked nor on its own nodes. */
 const char *ha_store_title(const struct ha_design *design);
 
+/* Returns the tag of the note that costs are list prices. */
+struct ha_note_tag ha_list_prices_tag(enum ha_note_weight weight, bool has_discount);
+
 #endif

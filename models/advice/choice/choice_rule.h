@@ -40,7 +40,7 @@ enum ha_row_objection {
     HA_FURTHER_SITE,      /* It adds a zone outside a cloud. */
     HA_UNPRICED_PROPOSAL, /* nines has added nodes or pods, and knows no prices. */
     /* It removes nodes whose load is unknown, or replaces nodes whose price is an
-     * estimate. */
+     * estimate, or is lower after an automatic discount. */
     HA_UNSURE_SAVING,
     HA_ESTIMATED_PRICE,
     /* A quorum has an even number of members, or has members on spot nodes. */

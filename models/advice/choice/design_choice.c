@@ -98,7 +98,8 @@ static bool lacks_nodes(const struct ha_estimates *e, const struct ha_candidate 
 }
 
 /* How far a design is from the requirements. If none meets them all, further steps
- * begin at one that meets most. */
+ * begin at one that meets most. A pass that only a doubt withholds is nearer than any
+ * miss. */
 static int shortfall(const struct ha_estimates *e, const struct ha_candidate *d)
 {
     const struct ha_tolerance needed = e->wishes.path.survive;
@@ -107,10 +108,13 @@ static int shortfall(const struct ha_estimates *e, const struct ha_candidate *d)
     if (!row->lacks_loss) {
         return row->lacks_recovery || lacks_nodes(e, d) ? 1 : 0;
     }
+    if (row->judgement.loss_reason == HA_REASON_DOUBT) {
+        return lacks_nodes(e, d) ? 3 : 2;
+    }
     const int n_losses =
         (int)needed.loss - (int)ha_waypoint_assures(e->all, row->waypoint);
 
-    return 1 + (n_losses > 0 ? n_losses : 0) +
+    return 3 + (n_losses > 0 ? n_losses : 0) +
            (needed.has_drain && !ha_waypoint_survives_drain(e->all, row->waypoint));
 }
 

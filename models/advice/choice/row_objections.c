@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "models/advice/estimates/proposals.h"
+#include "models/design/cost.h"
 #include "models/design/syncer.h"
 #include "models/fleet/fleet_load.h"
 #include "models/readers/control_plane_balancer.h"
@@ -45,13 +46,36 @@ static bool replaces_guess(const struct ha_advice_row *now,
     return is_guess && strcmp(node_type_of(now), node_type_of(row)) != 0;
 }
 
+static double discount_of(const struct ha_advice_row *row)
+{
+    const struct ha_host *host = &row->finding.target->design.host;
+    double usd_month = 0;
+
+    for (const struct ha_host_node *n = host->node; n < host->node + host->n_nodes;
+         n++) {
+        usd_month += ha_node_discount_usd_month(n);
+    }
+    return usd_month;
+}
+
+/* Is another node type cheaper only at list prices? Today's may get an automatic
+ * discount. */
+static bool only_loses_discount(const struct ha_advice_row *now,
+                                const struct ha_advice_row *row)
+{
+    const double saved =
+        now->finding.target->cost.host - row->finding.target->cost.host;
+
+    return saved > 0 && saved <= discount_of(now) - discount_of(row);
+}
+
 /* Removing the user's nodes saves nothing for sure while their load is unknown. */
 static bool is_unsure_saving(const struct ha_estimates *e,
                              const struct ha_advice_row *row)
 {
     const struct ha_advice_row *now = &e->row[e->start];
 
-    if (replaces_guess(now, row)) {
+    if (replaces_guess(now, row) || only_loses_discount(now, row)) {
         return true;
     }
     return !e->is_search && !now->finding.target->design.host.is_default &&

@@ -12,6 +12,7 @@
 #include "models/advice/steps/step_migration.h"
 #include "models/advice/words/decision_words.h"
 #include "models/advice/words/quorum_words.h"
+#include "models/design/cost.h"
 #include "models/design/round_trips.h"
 #include "models/fleet/fleet_load.h"
 #include "models/inputs/input_range.h"
@@ -19,6 +20,7 @@
 #include "models/lint/fix_risks.h"
 #include "models/lint/machine_migration.h"
 #include "models/lint/migration.h"
+#include "models/readers/host_notes.h"
 #include "models/text/short_list.h"
 #include "models/workloads/election.h"
 
@@ -372,6 +374,30 @@ static void add_round_trip(struct ha_notes *notes, struct sim_arena *arena,
         ms);
 }
 
+/* The screen says this only if the rows differ in the price of their clusters. */
+static void add_list_prices(struct ha_notes *notes, struct sim_arena *arena,
+                            const struct ha_summary *s)
+{
+    bool has_list_price = false;
+    bool has_discount = false;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        const struct ha_host *host = &r->row->finding.target->design.host;
+
+        for (uint32_t i = 0; i < host->n_nodes; i++) {
+            has_list_price |= host->node[i].is_list_price;
+            has_discount |= ha_node_discount_usd_month(&host->node[i]) > 0;
+        }
+    }
+    if (has_list_price && s->row->cost != NULL) {
+        const enum ha_note_weight weight =
+            s->row->cluster_cost != NULL ? HA_MAJOR : HA_MINOR;
+
+        ha_notes_put(notes, arena,
+                     (struct ha_note){.tag = ha_list_prices_tag(weight, has_discount)});
+    }
+}
+
 /* A screen leaves minor assumptions to its details, unless a pass rests on them. */
 struct ha_notes ha_shown_notes(struct sim_arena *arena, const struct ha_decision *d)
 {
@@ -411,6 +437,7 @@ struct ha_notes ha_shown_notes(struct sim_arena *arena, const struct ha_decision
     if (ha_adds_site(&d->summary->current->row->finding.target->design, next)) {
         add_round_trip(&shown, arena, next);
     }
+    add_list_prices(&shown, arena, d->summary);
     return shown;
 }
 

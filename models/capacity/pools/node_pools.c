@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "models/capacity/pools/shared_pods.h"
+#include "models/design/cost.h"
 #include "models/design/fingerprint.h"
 #include "models/design/load_pools.h"
 #include "models/design/node_edit.h"
@@ -398,16 +399,14 @@ static void note_type(struct ha_pool_use *use, struct sim_arena *arena,
     }
 }
 
-/* A spot node gets no automatic discount. */
 static void add_price(struct ha_pool_use *use, const struct ha_host_node *node)
 {
     use->usd_month += node->price_usd_month;
     use->has_list_price |= node->is_list_price;
     if (node->is_price_estimate || node->has_guessed_discount) {
         use->guessed_usd_month += node->price_usd_month;
-    } else {
-        use->discount_usd_month += node->price_usd_month * node->discount_percent / 100;
     }
+    use->discount_usd_month += ha_node_discount_usd_month(node);
 }
 
 struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,

@@ -13,6 +13,7 @@
 #include "models/design/listed_pods.h"
 #include "models/design/node_edit.h"
 #include "models/text/printable.h"
+#include "models/readers/host_notes.h"
 
 #define TEXT(...)     sim_arena_printf(n->arena, __VA_ARGS__)
 #define ASSUMED(...)  ha_assumed(HA_DECISIVE, __VA_ARGS__)
@@ -121,10 +122,7 @@ static void note_prices(struct noter *n)
         }
     }
     if (has_list_price && !(n->names_flags && d->focus->c->is_load_unknown)) {
-        note(n,
-             ha_assumed(HA_MAJOR, "list prices%s",
-                        has_discount ? ", before Google's sustained use discount" : ""),
-             NULL);
+        note(n, ha_list_prices_tag(HA_MAJOR, has_discount), NULL);
     }
 }
 

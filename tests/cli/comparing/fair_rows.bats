@@ -173,3 +173,19 @@ slide_says() {
     ask run --control-plane vcluster --nodes 1 --zones 1 --node-type m6i.xlarge --slo 99
     is '.advice.steps[] | select(.rule == "single-replica") | .cost_usd_per_month | round == 281'
 }
+
+@test "another node type must also be cheaper after Google's automatic discount" {
+    # An E2 lists at 29.5% less than an N1, which gets 30% off.
+    question=(compare "$t/embedded.yaml" --nodes 6 --usage 40% "${short[@]}"
+        --vary 'nodeType=e2-standard-16,e2-standard-32')
+    ask "${question[@]}" --node-type n1-standard-16
+    is '.advice.design == .advice.start.design'
+    says "list prices, before Google's sustained use discount"
+    answers 0 '.advice.design == "nodeType: e2-standard-16"' "${question[@]}" --node-type n1-standard-16=0.76/h
+}
+
+@test "a size that only a doubt keeps from passing wins against one that surely fails" {
+    answers 4 '.advice | .design == "5 replicas" and .requirements == "undecided"' \
+        compare "$t/embedded.yaml" --replicas 3,5 --survive drain "${short[@]}" \
+        --set controlPlane.statefulSet.persistence.volumeClaim.storageClass=synology
+}

@@ -71,7 +71,7 @@ moves_in() {
 
 @test "a step from one machine adds zones, but no virtual IP that exists" {
     nines compare --control-plane k0s --nodes 1 --catalog on-prem --set loadBalancer.kind=vip \
-        --replicas 3,5 "${quick[@]}"
+        --replicas 3,5 --survive node "${quick[@]}"
     says "Go from 1 to 3 nodes in 3 zones."
     printf '%s\n' '[kube_control_plane]' m1 '[etcd]' m1 '[all:vars]' \
         kube_vip_{,controlplane_}enabled=true >"$BATS_TEST_TMPDIR/hosts.ini"

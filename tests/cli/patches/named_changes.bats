@@ -66,7 +66,7 @@ END
 
 @test "the first step names the store and the address, and only K3s converts its store" {
     plane 'distribution: k3s, nodes: 1'
-    nines compare "$t/a.yaml" --replicas 3,5 "${short[@]}" --charts "$t/c"
+    nines compare "$t/a.yaml" --replicas 3,5 --survive node "${short[@]}" --charts "$t/c"
     says "1. Go from embedded SQLite to a 3-member embedded etcd, from one node's address to a load balancer or virtual IP, and from 1 to 3 nodes."
     says "restarts with --cluster-init"
     grep "virtual IP" "$t/c/changes.dat"
