@@ -141,7 +141,7 @@ slide_says() {
 }
 
 @test "outside a cloud, a second region is such a site too" {
-    question=(compare configs/applications/web.yaml --catalog on-prem --regions one,active "${rough[@]}")
+    question=(compare configs/applications/web.yaml --catalog on-prem --regions "one,active" "${rough[@]}")
     ask "${question[@]}" --slo 99.99
     is '.advice.design == "one"'
     says "+ site"
