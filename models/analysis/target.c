@@ -163,9 +163,10 @@ static void note_host(struct ha_target *target)
     if (host->is_default) {
         NOTE(ha_assumed(HA_DECISIVE, "%u nodes in %u zone%s%s", host->n_nodes,
                         host->n_zones, host->n_zones == 1 ? "" : "s", empty),
-             "%s: %u zones and %u nodes%s are assumed, with %s failure rates",
+             "%s: %u zone%s and %u nodes%s are assumed, with %s failure rates",
              host->file == NULL ? "no host file given" : "the host file names no nodes",
-             host->n_zones, host->n_nodes, empty, d->catalog.name);
+             host->n_zones, host->n_zones == 1 ? "" : "s", host->n_nodes, empty,
+             d->catalog.name);
     } else if (is_empty && !host->is_dedicated) {
         const bool has_daemons =
             ha_yaml_at(host->node->object, "status." HA_HELD_BY_DAEMONS) != NULL;

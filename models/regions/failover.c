@@ -7,8 +7,8 @@
  *     another one. Otherwise it is cancelled.
  *   - It passes its stages, and then fails or moves the service. After a failure, the
  *     service waits for a region that served.
- *   - The start of a cold or pilot region waits for its cloud API. A region that was
- *     left takes the role of the one that took over.
+ *   - The start of a region, or a standby's restore, waits for its cloud API. A region
+ *     that was left takes the role of the one that took over.
  *   - A failback waits until a home region is up. It costs no downtime and no data.
  *   - Among several active regions, a dead one gets requests until that is detected.
  *

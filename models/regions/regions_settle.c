@@ -288,10 +288,9 @@ static void write_note(struct settler *s)
                           has_role(all, HA_ROLE_PILOT, HA_ROLE_PILOT))) {
         ha_notes_add(
             notes, arena,
-            ha_assumed(HA_DECISIVE,
-                       "the downtime leaves out the standby's restore of %s", store),
+            ha_assumed(HA_DECISIVE, "the downtime excludes the restore of %s", store),
             "the downtime assumes replicated data, but %s cannot be replicated "
-            "to another cluster: only role: cold is possible",
+            "to another cluster: use role: cold or role: standby",
             store);
     }
     if (all->has_data && all->actives != 1 && !all->has_writer) {
