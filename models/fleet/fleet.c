@@ -29,8 +29,8 @@
 #include "models/design/app_reading.h"
 #include "models/fleet/replaced_pods.h"
 
-/* With three, one count failed in 7 of 10 placements of the real scheduler. With ten,
- * it confirms the counts (tests/oracle/real_orders.py). */
+/* Three are too few: with ten, the real scheduler confirms the counts
+ * (tests/oracle/real_orders.py). */
 #define FRESH_ATTEMPTS 10
 
 static int check_hosts(uint32_t n_designs, const struct ha_design *const *design,

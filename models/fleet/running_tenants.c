@@ -119,9 +119,10 @@ const char *ha_fleet_find_contradiction(struct ha_fleet *f, const struct ha_host
     for (uint32_t k = 0; k < f->n_kinds && f->n < f->n_in_usage && is_today; k++) {
         if (f->kind[k].short_of != NULL && running_frac(&f->kind[k], 0) >= 1 &&
             running_frac(&f->kind[k], 1) >= 1) {
-            return sim_arena_printf(&f->arena,
-                                    "%u %ss are listed as running, but only %u fit",
-                                    f->n_in_usage, tenant, f->n);
+            return sim_arena_printf(
+                &f->arena, "%u %s%s listed as running, but only %u fit%s",
+                f->n_in_usage, tenant, f->n_in_usage == 1 ? " is" : "s are", f->n,
+                f->n == 1 ? "s" : "");
         }
     }
     for (int r = 0; r < 2 && f->n_in_usage > 0; r++) {
@@ -129,9 +130,11 @@ const char *ha_fleet_find_contradiction(struct ha_fleet *f, const struct ha_host
 
         if (times > MOST_OVER_USAGE) {
             return sim_arena_printf(&f->arena,
-                                    "the %u running %ss request %.1f times as "
+                                    "the %u running %s%s %.1f times as "
                                     "much %s as the host cluster's total load",
-                                    f->n_in_usage, tenant, times, ha_host_resources[r]);
+                                    f->n_in_usage, tenant,
+                                    f->n_in_usage == 1 ? " requests" : "s request",
+                                    times, ha_host_resources[r]);
         }
     }
     return NULL;

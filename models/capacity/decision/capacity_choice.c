@@ -210,7 +210,8 @@ static const struct ha_nodes_offer *find_enough(const struct ha_nodes_contest *c
 static enum ha_nodes_outcome outcome_of(const struct ha_nodes_contest *c,
                                         const struct ha_nodes_offer *best)
 {
-    if (c->is_new && objection_to(c, best, best) != HA_NODES_ACCEPTABLE) {
+    if (c->is_new && c->ask != HA_ASK_ENOUGH &&
+        objection_to(c, best, best) != HA_NODES_ACCEPTABLE) {
         return HA_CHOICE_NONE_WORKS;
     }
     if (c->resizes_assumed) {

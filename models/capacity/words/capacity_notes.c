@@ -90,8 +90,8 @@ static void note_nodes(struct noter *n)
     }
     if (who != NULL) {
         note(n,
-             ASSUMED("the cordon on %s stays, and node counts include cordoned nodes",
-                     ha_short(who, 60).s),
+             ASSUMED("the cordon on %s stays; cordoned nodes are counted",
+                     ha_short(who, 22).s),
              "a cordoned node keeps its pods, but accepts no new ones");
     }
     if (lacks_disk && is_bound_by(&n->c->capacity, HA_SCHED_OF_STORAGE)) {
@@ -224,9 +224,11 @@ static void note_usage(struct noter *n)
 {
     const struct ha_capacity *c = &n->c->capacity;
     const struct ha_host *host = &n->design->host;
-    const bool has_number = ha_host_node_load(*host->node).amount[2] > 0;
+    /* The nodes of `host` are emptied, because the fleet places their load as pods. */
+    const struct ha_host *given = &n->d->focus->variant->target->design.host;
+    const bool has_number = ha_host_node_load(*given->node).amount[2] > 0;
     const char *size = host->has_equal_pods ? "equal-sized pods"
-                       : has_number         ? "the specified number of pods"
+                       : has_number         ? "the specified pod count"
                                             : "small pods";
     const char *rules = "constrained only by node pool";
 
@@ -293,8 +295,8 @@ static void note_tenants(struct noter *n, bool has_usage)
 
     if (f->n_in_usage > f->n_unmatched) {
         note(n, HA_ASSUMED,
-             TEXT("%u of the %ss are already running: for each, %s is subtracted from "
-                  "the existing load",
+             TEXT("the existing load includes %u of the %ss: for each, %s is "
+                  "subtracted from it",
                   f->n_in_usage - f->n_unmatched, n->design->nouns.tenant,
                   n->design->host.others != NULL ? "what the dump shows"
                                                  : "what this design requests"));

@@ -116,7 +116,7 @@ static enum ha_reserve first_lack(const struct ha_capacity *c, uint32_t pool)
     return r;
 }
 
-/* "runs out of CPU during a node failure". `now` is "currently ", or empty. */
+/* "runs out of CPU during a node failure". `now` is an adverb, or empty. */
 static const char *lack_words(struct sim_arena *arena, const struct ha_capacity *c,
                               uint32_t i, const char *now)
 {
@@ -124,7 +124,7 @@ static const char *lack_words(struct sim_arena *arena, const struct ha_capacity 
     const char *short_of = c->limit[r][c->pools->pool[i].leader].short_of;
 
     if (c->pools->pool[c->pools->pool[i].leader].n_nodes == 0) {
-        return TEXT("%shas no nodes for its pods", now);
+        return "has no nodes for its pods";
     }
     if (short_of == NULL || strcmp(short_of, HA_SHORT_OF_MATCHES) == 0) {
         short_of = "nodes";

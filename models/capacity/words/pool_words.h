@@ -74,7 +74,7 @@ struct ha_node_steps ha_steps_between(struct sim_arena *arena,
 const char *ha_stranded_words(struct sim_arena *arena,
                               const struct ha_capacity *capacity);
 
-/* Says what is assumed about one size of the nodes, as in "4 CPUs and 16Gi per node".
+/* Says what is assumed about one size of the nodes, as in "110 pods per node".
  * Returns NULL if nothing is. */
 const char *ha_assumed_size_words(struct sim_arena *arena,
                                   const struct ha_design *design,

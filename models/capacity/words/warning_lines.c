@@ -18,7 +18,9 @@ static void add_other_pools(struct ha_capacity_summary *summary,
     uint64_t pools = 0;
 
     for (uint32_t i = 0; i < c->pools->n; i++) {
-        pools |= ha_capacity_added(c, i) > 0 ? HA_BIT_OF(i) : 0;
+        if (ha_capacity_added(c, i) > 0) {
+            pools |= HA_BIT_OF(c->pools->pool[i].leader);
+        }
     }
     pools &= ~ha_counted_pools(d->focus);
     if (pools != 0 && d->order == NULL) {
@@ -207,7 +209,7 @@ static void add_daemonsets(struct ha_capacity_summary *summary)
     const char *short_of = focus->size.short_of;
 
     if (host->has_requests && host->others == NULL && short_of != NULL &&
-        strcmp(short_of, "pods per node") == 0) {
+        strcmp(short_of, ha_short_of_resource[HA_SCHED_OF_PODS]) == 0) {
         ha_warning_add(summary, "DaemonSets may raise the node count",
                        "Each DaemonSet, such as kube-proxy, takes a pod slot on every "
                        "node. That is not counted, so you may need more nodes.");
@@ -289,6 +291,35 @@ static void add_discount(struct ha_capacity_summary *summary, struct sim_arena *
     }
 }
 
+static bool has_accelerators(const struct ha_alternative *row)
+{
+    struct ha_instance_type type;
+
+    return row->size.n > 0 && row->size.pool->type != NULL &&
+           ha_instance_type_find(row->size.pool->type, &type) && type.has_accelerators;
+}
+
+/* A running pool keeps its GPUs (row_contest.c). For a new cluster, only the list of
+ * types suggests that the pods need any. */
+static void add_lost_gpus(struct ha_capacity_summary *summary, struct sim_arena *arena)
+{
+    const struct ha_capacity_decision *d = summary->decision;
+
+    if (!d->is_new || has_accelerators(d->chosen)) {
+        return;
+    }
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        if (has_accelerators(row)) {
+            ha_warning_add(
+                summary, "The recommended node type has no GPUs",
+                TEXT("Unlike %s, %s has no GPUs or other accelerators. If "
+                     "your pods need them, compare only types that have them.",
+                     row->name, d->chosen->name));
+            return;
+        }
+    }
+}
+
 void ha_capacity_add_warnings(struct ha_capacity_summary *summary,
                               struct sim_arena *arena)
 {
@@ -311,6 +342,7 @@ void ha_capacity_add_warnings(struct ha_capacity_summary *summary,
     }
     if (d->chosen != NULL && d->question.varies_type &&
         d->question.ask == HA_ASK_CHEAPEST) {
+        add_lost_gpus(summary, arena);
         add_discount(summary, arena);
     }
     add_eviction(summary, arena);

@@ -377,3 +377,12 @@ strays() {
     nines fleet --node-type t3.small --requests cpu=50,memory=1Gi,pods=100
     refute says "takes a pod slot on every node"
 }
+
+@test "a what-if names the other pools also if only their smaller groups must grow" {
+    local group='usage: 60%, capacity: {cpu: 8, memory: 32Gi}, taints: [{key: j, effect: NoSchedule}]'
+    file host.yaml <<<"{apiVersion: nines/v1, kind: Host, zones: [a, b, c], nodePools: [
+  {name: apps, count: 2, usage: 30%, capacity: {cpu: 8, memory: 32Gi}}, {name: ja, count: 2, zones: [a], $group},
+  {name: jb, count: 1, zones: [b], $group}, {name: jc, count: 1, zones: [c], $group}]}"
+    nines fleet "$BATS_TEST_TMPDIR/host.yaml" --vary nodes=2,3
+    says "The node counts exclude the ja + jb + jc pools"
+}

@@ -125,3 +125,22 @@ pools() {
     nines fleet --nodes 20 --node-type m6i.2xlarge --usage 55% --growth 3%/month --charts "$tmp"
     grep -E '^116 20 [0-9]+ 5$' "$tmp/capacity.dat"
 }
+
+@test "a new cluster is warned that the cheapest type has no GPUs" {
+    local load=(fleet --requests "cpu=20,memory=60Gi" --node-sizes)
+    for types in m6i.2xlarge,g5.2xlarge g5.2xlarge,m6i.2xlarge; do
+        nines "${load[@]}" $types
+        out_has "m6i.2xlarge has no GPUs"
+    done
+    for types in g4dn.2xlarge,g5.2xlarge m6i.2xlarge,r6i.2xlarge; do
+        nines "${load[@]}" $types
+        expect_code 0
+        [[ $out != *"no GPUs"* ]]
+    done
+}
+
+@test "a stated share of the pod slots is named as the pod count" {
+    pools 'usage: {cpu: 30%, memory: 30%, pods: 30%}'
+    nines fleet "$host"
+    out_has "specified pod count"
+}

@@ -123,6 +123,18 @@ Test(capacity_rules, the_smallest_sufficient_cluster_wins)
           sizeof(rows) / sizeof(*rows));
 }
 
+Test(capacity_rules, a_new_cluster_takes_the_cheapest_count_despite_an_objection)
+{
+    static const struct row rows[] = {
+        {"less memory",
+         HA_CHOICE_MADE,
+         1,
+         {{NEEDS(9, 3, 900)}, {CHEAP, .lacks_memory = true}}}};
+
+    check((struct ha_nodes_contest){.ask = HA_ASK_ENOUGH, .is_new = true}, rows,
+          sizeof(rows) / sizeof(*rows));
+}
+
 Test(capacity_rules, an_objection_keeps_the_current_row)
 {
     static const struct {
