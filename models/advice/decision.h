@@ -42,7 +42,7 @@ struct ha_advice_patch {
     struct ha_lint *lint;
     /* If the recommended design has more downtime than the user's files, the check on
      * pull requests would stop it. These words give the amount, as in "adds 5 min of
-     * downtime a year". Otherwise they are NULL. */
+     * downtime per year". Otherwise they are NULL. */
     const char *trade;
     /* The fixes that wait for --step because they can lose data or stop the service. */
     struct ha_edits risky;

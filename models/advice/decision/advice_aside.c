@@ -78,7 +78,8 @@ static const struct ha_advice_row *find_with_site(const struct ha_decision *d,
     for (uint32_t i = 0; i < d->n_designs; i++) {
         const struct ha_advice_row *row = &d->row[d->design[i].row];
 
-        if (row->verdict != verdict || row->lacks_loss || row->is_replaced) {
+        if (row->verdict != verdict || row->lacks_loss || row->is_replaced ||
+            row->is_too_dear) {
             continue;
         }
         if (ha_adds_unpriced_site(chosen, row->finding.target) &&

@@ -41,19 +41,25 @@ static const struct ha_step *find_cure(const struct ha_decision *d)
     return NULL;
 }
 
+/* Returns a step towards the failure that --survive requires, or NULL. Pods that are
+ * spread only by luck need a rule on zones, whatever else the answer names. */
+static const struct ha_step *find_required(const struct ha_decision *d)
+{
+    const struct ha_step *cure = find_cure(d);
+    const struct ha_step *spread = d->wishes.path.survive.loss >= HA_SURVIVES_ZONE
+                                       ? find_against(&d->path, HA_FM_ZONE_MAJOR)
+                                       : NULL;
+    const bool is_lucky = ha_waypoint_luck(d->row[d->start].waypoint) != NULL;
+
+    return cure == NULL || (is_lucky && spread != NULL) ? spread : cure;
+}
+
 const struct ha_step *ha_first_untried(const struct ha_decision *d)
 {
     const struct ha_advice_row *start = &d->row[d->start];
     const struct sim_service_result *s = ha_focus(&start->finding);
-    const struct ha_step *first = NULL;
+    const struct ha_step *first = start->lacks_loss ? find_required(d) : NULL;
 
-    if (start->lacks_loss && d->wishes.path.survive.loss >= HA_SURVIVES_ZONE &&
-        ha_waypoint_luck(start->waypoint) != NULL) {
-        first = find_against(&d->path, HA_FM_ZONE_MAJOR);
-    }
-    if (start->lacks_loss && first == NULL) {
-        first = find_cure(d);
-    }
     for (uint32_t i = 0; i < s->n_causes && first == NULL && !start->is_unreachable;
          i++) {
         if (s->cause[i].cause < HA_N_FMS && s->cause[i].unavailability.value > 0 &&

@@ -173,7 +173,7 @@ void ha_steps_add(struct ha_steps_list *list, struct sim_arena *arena,
                   struct ha_step *step);
 
 /* Joins `first`, which may be NULL, and the names of the steps into one clause, such as
- * "keep 3 replicas and spread etcd over the zones". Returns NULL if there is nothing to
+ * "keep 3 replicas and spread etcd across zones". Returns NULL if there is nothing to
  * join. */
 const char *ha_steps_words(struct sim_arena *arena, const char *first,
                            struct ha_steps_list steps);
@@ -193,7 +193,7 @@ uint32_t ha_etcd_members(const struct ha_design *design);
 uint32_t ha_extra_members(const struct ha_design *design);
 
 /* Returns `what`, which names the step, followed by the names of its key fixes. An
- * example is "run 3 nodes and spread etcd over the zones". */
+ * example is "run 3 nodes and spread etcd across zones". */
 const char *ha_step_and_fix(struct sim_arena *arena, const struct ha_step *step,
                             const char *what);
 

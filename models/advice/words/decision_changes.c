@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "models/advice/change_order.h"
+#include "models/advice/steps/step_migration.h"
 #include "models/advice/words/decision_words.h"
 #include "models/lint/finding_words.h"
 #include "models/lint/misplaced_volumes.h"
@@ -53,7 +54,7 @@ static const char *const purpose_of[HA_N_LINT_RULES] = {
     [HA_LINT_slow_takeover] = "to speed up failover"};
 
 struct change {
-    /* `pattern` has an @ for `workloads`, as in "give @ a priority". */
+    /* `pattern` has an @ for `workloads`, as in "set a PriorityClass for @". */
     const char *pattern, *workloads;
     uint32_t n_workloads;
     /* This is NULL if no lint rule is behind the change. */
@@ -101,6 +102,11 @@ static void add(const struct ha_decision *d, struct changes *all, struct change 
         if (c->step == NULL && own.step == NULL &&
             c->is_in_headline == own.is_in_headline && !has_manifest(c) &&
             !has_manifest(&own) && strcmp(c->pattern, own.pattern) == 0) {
+            if (own.finding != NULL &&
+                ha_probe_protects_quorum(&d->row[d->today].finding.target->design,
+                                         own.finding)) {
+                c->finding = own.finding; /* It gives the whole change its rank. */
+            }
             c->n_workloads++;
             c->workloads = c->n_workloads == 2
                                ? TEXT("%s and %s", c->workloads, own.workloads)

@@ -108,9 +108,8 @@ static const char *two_members_words(const struct ha_summary *s)
             ha_etcd_members(&two->finding.target->design) == 2 &&
             ha_cuts_downtime(two, one)) {
             return "A two-member etcd fails more often than a single member. It has "
-                   "less "
-                   "downtime only if an engineer restores it from the survivor without "
-                   "waiting for new hardware.";
+                   "less downtime only if an engineer restores it from the survivor "
+                   "without waiting for new hardware.";
         }
     }
     return NULL;
@@ -267,6 +266,27 @@ static void add_decisive_reason(struct list *f, const struct ha_summary *s)
     }
 }
 
+/* Noise is no reason to pay more, so a run that gives only bounds keeps the cheapest
+ * design. That must not read as if a single point of failure were as good. With an
+ * SLO, the head of the screen already asks for a longer run. */
+static const char *short_run_words(const struct ha_decision *d)
+{
+    const struct ha_summary *s = d->summary;
+    const struct ha_table_row *chosen = s->recommended;
+
+    if (!d->is_direct || d->slo.is_asked || !chosen->is_bound ||
+        chosen->row->tolerates != HA_SURVIVES_NONE) {
+        return NULL;
+    }
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        if (r->row->tolerates != HA_SURVIVES_NONE && !r->is_by_hand) {
+            return "This run is too short to rank the designs by downtime. Simulate "
+                   "longer before you decide.";
+        }
+    }
+    return NULL;
+}
+
 static void add_warnings(struct list *f, const struct ha_decision *d)
 {
     const struct ha_summary *s = d->summary;
@@ -281,6 +301,7 @@ static void add_warnings(struct list *f, const struct ha_decision *d)
     add(f, HA_LABEL_WARNING, ha_unhinted(s->asked->row->judgement.warning));
     add(f, HA_LABEL_WARNING, ha_unhinted(s->recommended->row->judgement.warning));
     if (f->wishes.occasion != HA_FOR_GATE && d->recommends) {
+        add(f, HA_LABEL_WARNING, ha_unhinted(short_run_words(d)));
         add_risks(f, d);
         if (d->patch.trade != NULL && !s->is_new &&
             strcmp(s->recommended->downtime, s->current->downtime) != 0) {

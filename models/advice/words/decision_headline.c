@@ -24,7 +24,7 @@
 
 /* ---- line 1 ---- */
 
-/* "49 min of downtime a year" */
+/* "49 min of downtime per year" */
 static const char *downtime_words(const struct ha_decision *d,
                                   const struct ha_advice_row *row)
 {
@@ -51,7 +51,7 @@ static const char *downtime_words(const struct ha_decision *d,
                 ha_loss_words(&target->design), service);
 }
 
-/* "49 min of downtime a year, $78 a month" */
+/* "49 min of downtime per year, $78 per month" */
 static const char *figure_words(const struct ha_decision *d,
                                 const struct ha_advice_row *row)
 {

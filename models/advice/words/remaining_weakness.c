@@ -94,12 +94,9 @@ static struct ha_hinted finding_words(const struct ha_decision *d,
             place);
     }
     /* Without a fix, `why` may say what to type to get one, which no slide shows. */
-    const bool is_plain =
-        f->n_fixes > 0 || ha_severity_of(f) == HA_SEVERITY_ERROR || !f->names_flag;
-
     return (struct ha_hinted){
         TEXT("Remaining issue%s: %s.", place, f->why),
-        TEXT("Remaining issue: %s.", is_plain ? f->why : f->rule->title)};
+        TEXT("Remaining issue: %s.", f->names_flag ? f->rule->title : f->why)};
 }
 
 static bool is_always_named(const struct ha_lint_finding *f)

@@ -148,3 +148,23 @@ END
 @test "all commands and formats agree on the verdict, the recommended design and its cost" {
     "$root/tests/laws/agreeing_answers.py" "$NINES" 4 4
 }
+
+@test "a run that is too short to show a gain says so if it keeps a single point of failure" {
+    local short=(compare --control-plane k3s --years 1 --method crude)
+    local warning="too short to rank"
+    nines "${short[@]}" --nodes 1 --replicas 1,3
+    [[ $out == *"keep 1 node"*"$warning"* ]]
+    nines "${short[@]}" --nodes 3 --replicas 3,5
+    [[ $out == *"keep 3 nodes"* && $out != *"$warning"* ]]
+}
+
+@test "a short run names the fix for the zone outage that is required" {
+    echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3,
+  selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
+  spec: {nodeSelector: {topology.kubernetes.io/zone: a}, containers: [{name: c, image: web}]}}}}' >web.yaml
+    for years in 2 30; do
+        ask run web.yaml -f "$root/configs/reviews/eks.yaml" --survive zone --years $years --method crude
+        expect_code 3
+        is '.advice.summary.headline | test("web to run in all zones")'
+    done
+}
