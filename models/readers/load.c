@@ -300,6 +300,12 @@ static int finish_control_plane(struct loader *ld)
     if (code != 0) {
         return code;
     }
+    /* What a kind: Catalog extends beats the default of the key `catalog`. But aws
+     * names no cloud there, because a copy of any built-in catalogue extends it. */
+    if (l->catalog_base != NULL && strcmp(l->catalog_base, "aws") != 0 &&
+        ha_yaml_get(l->control_plane, "catalog") == NULL) {
+        ha_tree_set_text(l->arena, l->control_plane, "catalog", l->catalog_base);
+    }
     ha_balancer_settle(l);
     const struct ha_yaml *tree = ha_control_plane_complete(l->arena, l->control_plane);
     code = l->values->n > 0 ? complete_values(ld, NULL) : 0;

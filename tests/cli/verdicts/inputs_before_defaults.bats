@@ -389,6 +389,15 @@ k0s() {
     says "virtual IP works in every zone"
 }
 
+@test "a control plane takes the catalogue that a kind: Catalog extends" {
+    file plane.yaml <<<'{kind: ControlPlane, zones: [a, b, c]}'
+    file own.yaml <<<'{apiVersion: nines/v1, kind: Catalog, extends: on-prem}'
+    answers 0 '.design | (.about | test("on-prem")) and (.note | test("virtual IP"))' \
+        run "$t/plane.yaml" -f "$t/own.yaml" --years 1 --method crude
+    # A copy of the on-prem catalogue extends aws, but does not put the machines there.
+    ends 0 "$t/plane.yaml" -f configs/catalog/on-prem.yaml --set loadBalancer.kind=vip --survive zone
+}
+
 @test "an address with a port that its Service lacks gives no pass" {
     for row in 80:0 81:4; do
         for name in front back; do
