@@ -142,11 +142,6 @@ struct sim_estimate plot_saved_s(const struct plot_designs *d,
     return plot_decided(d, row)->saved_s;
 }
 
-struct ha_name plot_down_words(const struct ha_finding *finding)
-{
-    return plot_words("%s", ha_service_words(ha_focus(finding)->name));
-}
-
 struct ha_text plot_downtime_words(const struct ha_advice_row *row)
 {
     return row->downtime_s.value > 0 ? ha_downtime_figure(row)

@@ -68,9 +68,6 @@ struct ha_name plot_with_verdict(const struct plot_designs *own,
 struct sim_estimate plot_saved_s(const struct plot_designs *own,
                                  const struct ha_advice_row *row);
 
-/* Returns what downtime means for a design: "API unreachable", "db down". */
-struct ha_name plot_down_words(const struct ha_finding *finding);
-
 /* Returns the downtime a year, or "none seen". */
 struct ha_text plot_downtime_words(const struct ha_advice_row *row);
 

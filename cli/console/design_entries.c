@@ -231,7 +231,6 @@ int cli_check_names(const char *flag, const struct cli_list *named,
     return 0;
 }
 
-/* Adds what stands behind "NAME:" in the items for this entry. */
 void cli_add_named(struct cli_list *to, const struct cli_list *named,
                    const struct entry *entry)
 {

@@ -121,7 +121,7 @@ static void add_highest(struct cli_document *doc, const struct ha_decision *d)
                                    : ""));
 }
 
-/* Returns words such as "once in 3 years", "once a year" or "2 times a year". */
+/* Returns words such as "once every 3 years" or "2 times per year". */
 static const char *rate_words(struct cli_document *doc, double per_year)
 {
     if (per_year < 0.7) {

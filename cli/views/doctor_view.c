@@ -16,7 +16,7 @@ static void add_coverage(struct cli_document *doc)
     for (uint32_t i = 0; i < n; i++) {
         cli_row(doc, ha_coverage_word(row[i].state), row[i].title);
     }
-    cli_heading(doc, "What the model leaves out");
+    cli_heading(doc, "What the model excludes");
     cli_block(doc, CLI_VALUES)->indent = 2;
     for (uint32_t i = 0; i < n; i++) {
         if (row[i].gap != NULL) {

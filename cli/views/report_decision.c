@@ -40,7 +40,7 @@ static void add_terms(struct cli_document *doc, const struct ha_decision *decisi
 {
     const struct ha_finding *f = &decision->shown[decision->chosen].finding;
 
-    cli_paragraph(doc, "Downtime means: %s.", plot_down_words(f).s);
+    cli_paragraph(doc, "Downtime means: %s.", ha_service_words(ha_focus(f)->name));
     doc->last->is_quiet = true;
     if (decision->weakness != NULL) {
         cli_add(doc,

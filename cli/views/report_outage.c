@@ -38,7 +38,7 @@ static void add_drill(struct cli_document *doc, const char *label,
                       const struct ha_played_drill *played)
 {
     const struct ha_target *target = row->finding.target;
-    const char *service = cli_text(doc, "%s", plot_down_words(&row->finding).s);
+    const char *service = ha_service_words(ha_focus(&row->finding)->name);
 
     cli_paragraph(doc, "%s%s: ", label, cli_report_row_name(doc, row))->role =
         CLI_STRONG;

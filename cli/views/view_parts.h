@@ -50,7 +50,7 @@ void cli_add_service_hint(struct cli_document *doc, const struct ha_finding *fin
 void cli_add_cause_advice(struct cli_document *doc, const struct ha_finding *finding,
                           uint32_t n);
 
-/* Returns the price of a finding as part of a sentence: "costs 5.3 min a year ...". */
+/* Returns the price of a finding as a phrase: "costs 5.3 min per year ...". */
 const char *cli_price_words(struct sim_arena *arena, const struct ha_lint_price *price);
 /* Sets the keys needs_migration and migration, and returns the object. */
 json_t *cli_json_migration(json_t *object, const char *sentence);

@@ -551,7 +551,8 @@ int ha_host_apply_what_if(struct ha_host_reader *r)
         (int)what_if->n > (ha_yaml_get(what_if, "addNodes") != NULL) +
                               (ha_yaml_get(what_if, "minNodes") != NULL)) {
         (void)ha_read_fail(&r->in, what_if->entry[0].value,
-                           "the cluster has no untainted workers for %.60s to change",
+                           "the cluster has no untainted workers for whatIf.%.60s to "
+                           "change",
                            what_if->entry[0].key);
         sim_err_hint(r->in.err,
                      "name a pool with fleet's --pool, or with host.whatIf.pool: %s",

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Decides which nodes are the workers: those that a what-if adds, removes or resizes.
+ * Decides which nodes are the workers: those that a what-if adds, removes or resizes,
+ * unless it names another pool (varied_pool.c).
  *
  * A real cluster also has control plane nodes, GPU nodes, and pools of other teams. Who
  * asks for "5 nodes in each zone" means the nodes that run the design. So a node is

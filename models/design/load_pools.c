@@ -10,7 +10,7 @@
  *
  * There are two exceptions. Untainted servers share the load of the first workers,
  * because nobody buys servers for room. And whatIf.nodes sets one number for all
- * workers, so it takes them as one pool.
+ * workers, so it takes them as one pool, unless whatIf.pool is set.
  *
  * The result is a label, which the nodes that a what-if copies inherit.
  */

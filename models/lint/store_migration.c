@@ -74,6 +74,5 @@ const char *ha_migration_to_sample(const struct ha_workload *old)
     }
     return "The new cluster starts empty. To keep the data, stop the clients, save a "
            "snapshot with etcdctl while the old etcd still runs, and restore it onto "
-           "each "
-           "new member's volume before the first start.";
+           "each new member's volume before the first start.";
 }

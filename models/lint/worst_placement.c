@@ -273,7 +273,7 @@ static void tighten_spread(struct ha_lint *lint, const struct ha_lint_pods *pods
                     may_lose_domain(pods, key) ? "whose machine is being replaced"
                                                : "that the autoscaler has yet to add",
                     pods->title);
-        lint->finding[lint->n - 1].is_note =
+        lint->finding[lint->n - 1].is_note |=
             lint->n_dropped == 0 && n_domains > ha_lint_enough_domains(pods);
     } else {
         return;
@@ -321,7 +321,7 @@ static void hold_shared_nodes(struct ha_lint *lint, const struct ha_lint_pods *p
                 "this constraint counts no node whose machine is being replaced, so "
                 "too many pods of %s can share one",
                 pods->title);
-    lint->finding[lint->n - 1].is_note = lint->n_dropped == 0;
+    lint->finding[lint->n - 1].is_note |= lint->n_dropped == 0;
     ha_lint_fix(lint, "%s.minDomains=%u", path, n);
     ha_lint_name_fix(lint, HA_CURE_FOR_SHARED_NODES);
 }

@@ -50,7 +50,7 @@ void ha_balancer_settle(struct ha_layers *l)
     const bool describes_vip =
         ha_yaml_get(given, "vip") != NULL || ha_yaml_get(given, "failover") != NULL;
 
-    if (l->control_plane == NULL || (kind != NULL && !is_unknown && !is_of_flags)) {
+    if (kind != NULL && !is_unknown && !is_of_flags) {
         l->doubts_address = false;
         return;
     }

@@ -33,7 +33,7 @@ bool ha_host_is_cloudless(const struct ha_layers *layers, const char *catalog);
 bool ha_is_from_set(const struct ha_yaml *value);
 
 /* Names what several machines may share without the simulation knowing it: a
- * hypervisor, or a NAT gateway. */
+ * hypervisor, or a NAT gateway. Also notes an assumed price of the machines. */
 void ha_machines_note(const struct ha_layers *l, struct ha_design *design);
 
 /* Returns the name of a control plane's store for its description. An etcd that shares

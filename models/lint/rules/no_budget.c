@@ -272,8 +272,8 @@ static void check_etcd(struct ha_lint *lint, const struct ha_lint_pods *pods)
     }
     struct ha_lint_finding *f = &lint->finding[lint->n - 1];
 
-    /* No key of the values can correct it, so it fails --strict only where nodes
-     * are known to be drained in parallel. */
+    /* No values can correct it for a deployed etcd, so there it fails --strict only
+     * where nodes are known to be drained in parallel. */
     f->is_note = !pods->is_api && lint->design->host.drain_batch <= 1;
     if (!hangs && pods->spare > 0 && ha_lint_written(lint, key) == NULL) {
         fix_beside(lint, f, key, suffix);
@@ -310,7 +310,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     } else if (pods->form == HA_LINT_VALUES &&
                (!pods->is_api || (is_old && pods->quorum != NULL))) {
         check_etcd(lint, pods);
-    } else if (pods->form != HA_LINT_VALUES || !pods->is_api) {
+    } else if (pods->form != HA_LINT_VALUES) {
         return;
     } else if (is_old) {
         ha_lint_add(lint, HA_LINT_PDB ".enabled",

@@ -81,7 +81,7 @@ static void check_constraint(struct ha_lint *lint, const struct ha_lint_pods *po
                 after, w->replicas, pods->title,
                 is_zone && is_fatal ? "in one zone" : "on one node",
                 is_fatal ? "then" : "during a drain");
-    lint->finding[lint->n - 1].is_note = lint->n_dropped == 0 && !is_fatal;
+    lint->finding[lint->n - 1].is_note |= lint->n_dropped == 0 && !is_fatal;
     if (ha_syncer_bars_label_keys(lint->design, w)) {
         fix_surge(lint, pods);
     } else {

@@ -89,7 +89,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                            "different nodes",
                            pods->title),
         pods->quorum != NULL ? "several members" : "several replicas");
-    lint->finding[lint->n - 1].is_note = lint->n_dropped == 0 && is_note;
+    lint->finding[lint->n - 1].is_note |= lint->n_dropped == 0 && is_note;
     if (is_assumed && seats.n_nodes > 1) {
         ha_lint_fix_both_spreads(lint, pods, false);
     } else if (has_nodes) {

@@ -433,7 +433,7 @@ static struct ha_guess guess_members(struct ha_app *app, const struct ha_app_par
         .taken = setting(app, w->name, "scales=true"),
         .other = can_vote ? setting(app, w->name, TEXT("needs=%u", majority)) : NULL,
         .taken_words =
-            TEXT("has no members without pods (alalthough it is configured for %u "
+            TEXT("has no members without pods (although it is configured for %u "
                  "members)",
                  part->n_listed),
         .other_words = TEXT("needs %u pods for a majority", majority)};

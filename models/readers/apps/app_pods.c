@@ -194,8 +194,8 @@ static void read_volume(struct ha_app *app, struct ha_app_part *part)
     const struct ha_yaml *data = ha_app_data_volume(part->object);
     const bool is_quorum = strcmp(part->behaviour, "quorum") == 0;
     struct ha_workload *w = &part->workload;
-    /* A claim for something else, such as backups, saves no member. */
     const bool misses_volume = ha_etcd_misses_volume(app, part);
+    /* A claim for something else, such as backups, saves no member. */
     const bool may_hold_data =
         !misses_volume && (!is_quorum || ha_yaml_get(data, "emptyDir") == NULL);
     bool has_claim = w->is_statefulset && ha_yaml_count(templates) > 0;

@@ -88,6 +88,7 @@ void ha_app_read_containers(struct ha_app *app, struct ha_app_part *part)
     struct ha_stop_hook *hook =
         sim_arena_calloc(app->in.arena, ha_yaml_count(containers) + 1, sizeof(*hook));
     double wait_s = 0;
+    bool removes_member = false;
 
     if (ha_yaml_count(containers) == 0 &&
         ha_read_fail(&app->in, part->object,
@@ -102,8 +103,9 @@ void ha_app_read_containers(struct ha_app *app, struct ha_app_part *part)
         read_probes(app, containers->item[i], w);
         wait_s = fmin(fmax(wait_s, read_hook(app, containers->item[i], &hook[i])),
                       w->grace_s);
+        removes_member |= hook[i].removes_member;
     }
-    if (hook->removes_member) {
+    if (removes_member) {
         ha_design_warn(app->design,
                        "The preStop hook of %.60s can remove its member, which is not "
                        "simulated. Check that it does so only during a scale-down, or "

@@ -194,7 +194,7 @@ static void warn_of_client(struct ha_app *app, const struct ha_app_part *part)
             app->design,
             ha_brief(HA_NOTE_WARNING, HA_MAJOR, "%s is treated as a client of %s", name,
                      member->title),
-            "%.60s has the image of %s, but is a Deployment and is taken for "
+            "%.60s has the image of %s, but is a Deployment and is treated as "
             "a client. If its pods are members: --set "
             "workloads.%.60s.product=%.60s",
             name, member->title, name, member->key);

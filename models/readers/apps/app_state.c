@@ -481,8 +481,8 @@ static void find_missing_members(struct ha_app *app, struct ha_app_part *part)
             app->design,
             ha_assumed(HA_MAJOR, "%s has %u member%s", part->workload.name, n_pods,
                        n_pods == 1 ? "" : "s"),
-            "%.60s is assumed to have %u members, although it is configured for %u",
-            part->workload.name, n_pods, n);
+            "%.60s is assumed to have %u member%s, although it is configured for %u",
+            part->workload.name, n_pods, n_pods == 1 ? "" : "s", n);
     } else if (n > n_pods) {
         part->n_listed = n;
     }

@@ -69,9 +69,9 @@ static void note_programs(struct ha_app *app)
     if (n > 0) {
         ha_design_note_as(design,
                           ha_assumed(HA_MAJOR, "1 pod is enough for %s", assumed),
-                          "the input does not specify how many pods %s needs, so 1 pod "
-                          "is assumed to be enough",
-                          assumed);
+                          "the input does not specify how many pods %s need%s, so 1 "
+                          "pod is assumed to be enough",
+                          assumed, n == 1 ? "s" : "");
     }
 }
 

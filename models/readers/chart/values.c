@@ -400,8 +400,8 @@ static void read_operation(struct values_reader *r)
         ha_is_true_at(r->values, OLD_SNAPSHOTS ".enabled")) {
         vc->backup_schedule =
             ha_yaml_text(ha_yaml_at(r->values, OLD_SNAPSHOTS ".schedule"), NULL);
-        ha_design_note_as(r->design, ha_assumed(HA_MAJOR,
-            "autoSnapshot still takes effect"),
+        ha_design_note_as(r->design,
+                          ha_assumed(HA_MAJOR, "autoSnapshot still takes effect"),
                           OLD_SNAPSHOTS " is assumed to take effect, as before "
                                         "vCluster 0.32; later releases read "
                                         "snapshots.auto");

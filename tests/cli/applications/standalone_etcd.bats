@@ -95,6 +95,9 @@ ROWS
         etcd 3 '' "lifecycle: {preStop: {exec: {command: [sh, -c, 'etcdctl ${row#* }']}}}" | file kv.yaml
         answers 0 "tostring | contains(\"can remove its member\") == ${row%% *}" run "$t/kv.yaml" "${quick[@]}"
     done
+    etcd 3 '' "ports: []}, {name: side, image: tools,
+        lifecycle: {preStop: {exec: {command: [sh, -c, 'etcdctl member remove 1']}}}" | file kv.yaml
+    answers 0 'tostring | contains("can remove its member")' run "$t/kv.yaml" "${quick[@]}"
 }
 
 @test "a larger cluster gets further local volumes, but the file's own size does not" {
@@ -129,4 +132,6 @@ ROWS
     says "3 members in" # The name wraps.
     says "separate workloads (current)"
     says "Deployment a and its peers"
+    answers 0 '[.designs[].design.name] | length == (unique | length)' \
+        compare "$t/kv.yaml" --vary replicas=3,5 "${quick[@]}"
 }
