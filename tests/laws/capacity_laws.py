@@ -297,7 +297,7 @@ def check_enough(seed, folder):
     counts = [needed["nodes"] for needed in size["capacity"].values()]
     if size["screen"].startswith("Enough"):
         assert size["order"] is None, size["screen"]
-        is_explained = "plan assumes" in size["screen"]
+        is_explained = "plan assumes" in " ".join(size["screen"].split())
         assert (max(counts) > size["nodes"]) == is_explained, size["screen"]
     assert all(size["nodes_needed"].values()) or re.search(
         r"Cause: |(cause an outage|placements|syncing| down): ", " ".join(size["screen"].split())

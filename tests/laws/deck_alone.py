@@ -28,7 +28,8 @@ PLANES = {"kubeadm": "kubeadm", "k3s": "K3s", "rke2": "RKE2", "talos": "Talos", 
 NO_CAVEAT = (r"SLO |Requirement |Expected downtime|The error budget|This run has|"
              r"With the recommended design|An SLO of .* is met|.*% is met|"
              r"Single point|.* take .* down|.* tolerates a |Too few nodes|Not \w+-tolerant|"
-             r"The count of|Give |Specify |Replicas cannot share|.*--[a-z]")
+             r"The exit code reflects the designs without fixes|"
+             r"Specify |Replicas cannot share|.*--[a-z]")
 
 
 def question_of(rng, kind):
@@ -62,7 +63,7 @@ def question_of(rng, kind):
 def plain(text):
     """Returns a text on one line, without its hints on flags and lines of files."""
     hint = (r" \([^()]*(--|=|ml:\d|line \d)[^()]*\)"
-            r"|; specify the actual size, for example \S+ \S+(?=\.)")
+            r"|; specify the actual size, for example(?: --\S+ \S+)+(?=\.)")
     return re.sub(hint, "", " ".join(text.split()))
 
 

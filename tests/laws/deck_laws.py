@@ -27,7 +27,7 @@ import xml.etree.ElementTree as ET
 
 from followed_advice import block_yaml, main, random_application, random_host, random_vcluster
 from slide_titles import CHARTS, SECONDS, TIME, as_printed, block, times
-from independent_rows import one_digit, shared_cell
+from independent_rows import lent_cell, one_digit, shared_cell
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "cli"))
 import chart_texts  # noqa: E402
@@ -37,7 +37,7 @@ QUIET = "#5b6470"
 JARGON = r"--(?!initial-|server-)[a-z]|" \
     r"(?<!\S)-[a-zA-Z]\b|\.ya?ml:\d|\(line \d|\bseed\b|sampling|crude|biased|…"
 FIGURE = rf"(?P<s>{TIME})|\$(?P<usd>[\d,.]*\d)|(?P<percent>[\d.]+)%|(?<![\w.-])(?P<n>\d[\d,.]*)\b"
-LOSSES = r"(?<!down )(over )?(?<![\d.,])(\d[\d,.]*)(\+?) (yr|d|years?|days?)\b"
+LOSSES = r"(?<!down )(less than once every )?(?<![\d.,])(\d[\d,.]*)(\+?) (yr|d|years?|days?)\b"
 
 Text = collections.namedtuple("Text", "text size colour left middle")
 Page = collections.namedtuple("Page", "name title subtitle body foot subject remark")
@@ -151,7 +151,9 @@ def check_losses(text, row, rows):
     lenders = [other["quorum"] for other in rows if other is row or (
         other["quorum"] and other["quorum"]["may_lose"] < row["quorum"]["may_lose"])]
     known = [other["quorum"] for other in rows if (other["quorum"] or {}).get("losses_per_year")]
-    cells = [shared_cell(quorum, [twin]) for quorum in lenders if quorum in known for twin in known]
+    cells = [lent_cell(shared_cell(quorum, [twin]), shared_cell(row["quorum"], [own_twin]))
+             for quorum in lenders if quorum in known for twin in known
+             for own_twin in ([twin] if quorum is row["quorum"] else known)]
     rate = row["quorum"]["losses_per_year"]
     if max(cells)[0] > one_digit(rate["low"], math.ceil):  # Such a cell cannot be lent.
         cells.append((one_digit(rate["high"], math.floor), True))

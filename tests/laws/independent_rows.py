@@ -107,6 +107,11 @@ def shared_cell(quorum, others):
     return own_cell(rate)
 
 
+def lent_cell(cell, own):
+    """A row that repeats the figure of a smaller size keeps the "+" of its own cell."""
+    return cell[0], cell[1] or own[1]
+
+
 def zones_of(row, n_given):
     named = re.search(r"in (\d+) zones", row["title"])
     return int(named[1]) if named else n_given
@@ -142,7 +147,8 @@ def check_cells(lines, rows, n_zones):
                    and rate["low"] <= of["losses_per_year"]["high"]]
         least, most = one_digit(rate["high"], math.floor), one_digit(rate["low"], math.ceil)
         peers = [of for _, of in shown if of["zones"] == quorum["zones"]]
-        best = max([shared_cell(quorum, peers), *smaller])
+        own = shared_cell(quorum, peers)
+        best = lent_cell(max([own, *smaller]), own)
         assert least <= cell[0] <= most, f"{cell} lies outside the interval of {quorum}"
         assert cell == (best if best[0] <= most else (least, True)), f"{cell} for {quorum}"
 
