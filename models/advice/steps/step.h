@@ -107,6 +107,8 @@ struct ha_step {
     /* If nines has doubts about the input, it estimates the gain twice: with its usual
      * assumptions and with cautious ones. This is the smaller of the two gains. */
     double least_s;
+    /* True if the step adds downtime with the cautious assumptions, beyond noise. */
+    bool harms_if_cautious;
     /* For a step that is good practice, this is its yearly gain when failed requests
      * count as downtime. It is known only if it is at least 1% of the downtime. */
     struct sim_estimate requests_s;

@@ -94,7 +94,8 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
     const double sure_s = step->is_setting ? 0 : HA_WORTH_FRAC * step->level_s;
     const bool is_harm = step->saved_s.is_known && step->least_s < -small_s;
     const bool is_sure = step->saved_s.high < -sure_s;
-    const bool depends_on_reading = step->least_s < step->saved_s.value;
+    const bool depends_on_reading =
+        step->harms_if_cautious && step->least_s < step->saved_s.value;
 
     if (is_harm && (is_sure || depends_on_reading)) {
         const struct ha_design *design = &step->to->variant.target->design;

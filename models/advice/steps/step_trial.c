@@ -312,11 +312,13 @@ void ha_step_measure(struct ha_path *p, struct ha_step *step, bool is_sharp)
                  (step->design != NULL || ha_step_adds_region(step) ? 0 : p->shared_s),
              0));
     step->least_s = step->saved_s.value;
+    step->harms_if_cautious = false;
     if (from != p->here || to != step->to) {
         const struct sim_estimate other =
             ha_waypoint_gain(p->all, from, to, step->level_s, sharpness);
 
         step->least_s = fmin(step->least_s, other.is_known ? other.value : 0);
+        step->harms_if_cautious = other.is_known && other.high < 0;
     }
 }
 
