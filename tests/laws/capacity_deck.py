@@ -90,14 +90,23 @@ def check_headroom(page, headroom, pools, zones):
                   [[state["nodes"], state["zones"]] for state in states])
 
 
+def shows_headroom(answer, zones):
+    """The deck leaves that slide out if the pods do not fit even without a failure, or if it
+    would show a node failure in today's only zone, while the decision is about a zone outage."""
+    decision = answer["decision"]
+    if not decision["headroom"]:
+        return False
+    fits = all(size["reserves"]["fit"] for size in answer["sizes"])
+    adds_zones = zones == 1 and any(len(own["nodes_by_zone"]) > 1 for own in decision["node_sets"])
+    return (fits or not decision["headroom"]["waiting"]) and not adds_zones
+
+
 def check_capacity_deck(names, answer, screen, pools, zones):
     decision = answer["decision"]
     assert names[0] == "capacity" and names == [
         name for name in ("capacity", "headroom", "changes", "changes_2", "basis", "basis_2")
         if name in names], names
-    moves = any(row["chosen"] and not row["current"] for row in decision["alternatives"])
-    leaves_one_zone = moves and zones == 1 and "zone outage" in decision["reason"]
-    assert ("headroom" in names) == (bool(decision["headroom"]) and not leaves_one_zone), names
+    assert ("headroom" in names) == shows_headroom(answer, zones), names
     # No slide shows N+1, so a warning about that count alone needs none.
     screen = re.sub(r"Warning [^.]*t the N\+1 node count [^.]*\.\n(?! )", "", screen)
     assert "changes" in names or not re.search("^(Action [^:.]*;|Warning )", screen, re.MULTILINE)
@@ -132,7 +141,7 @@ def check(program, seed):
     if question == "replicas" and form == "dump":
         pools[-1].pods *= 2  # The Deployment does not own the Pods of the dump.
     for pool in pools if question == "growth" else []:
-        pool.pods = round(pool.pods * 1.06**12)
+        pool.pods = math.ceil(pool.pods * 1.06**12)
     check_capacity_deck(*draw(program, "fleet", *files, *flags[question],
                               "--years", "0.1", "--method", "crude"), pools, zones)
 
