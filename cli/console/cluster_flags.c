@@ -138,9 +138,10 @@ static void check_flags(struct sim_arena *arena, struct cli_cluster *c, bool is_
     const uint32_t most = n_nodes > 0 ? n_nodes : CLI_MOST_ZONES;
 
     if (c->zones != NULL && cli_count_of(c->zones, most) == 0) {
-        correct(&c->zones, "--zones",
-                TEXT("a zone count from 1 to %u (each zone needs a node)", most),
-                most < HA_USUAL_ZONES ? c->nodes : "3", err);
+        correct(
+            &c->zones, "--zones",
+            TEXT("a positive zone count of at most %u (each zone needs a node)", most),
+            most < HA_USUAL_ZONES ? c->nodes : "3", err);
     }
 }
 
