@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "models/design/host_shaper.h"
 #include "models/design/node_edit.h"
 
 static bool has_taints(const struct ha_host_node *node)
@@ -81,7 +82,9 @@ int ha_host_add_extra_nodes(struct ha_host_reader *r)
                 return ha_yaml_error(r->in.err, at, "two nodes are called \"%.60s\"",
                                      name);
             }
-            host->node[host->n_nodes++] = empty_copy(r->in.arena, *like, name);
+            const struct ha_host_node copy = empty_copy(r->in.arena, *like, name);
+
+            ha_host_add_node(r->in.arena, host, &copy);
         }
     }
     return 0;

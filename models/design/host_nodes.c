@@ -142,7 +142,7 @@ static int add_node(struct ha_host_reader *r, const struct ha_host_node *node,
         sim_err_hint(r->in.err, "give each node pool a different name");
         return code;
     }
-    out->node[out->n_nodes++] = *node;
+    ha_host_add_node(r->in.arena, out, node);
     return 0;
 }
 
@@ -241,8 +241,7 @@ static int read_pool_in_zone(struct ha_host_reader *r, const struct ha_yaml *poo
         return ha_yaml_error(r->in.err, ha_yaml_get(pool, "maxCount"),
                              "maxCount: %u is less than count: %u", max, count);
     }
-    r->out->group[r->out->n_groups++] =
-        (struct ha_node_group){.count = count, .max = max > count ? max : count};
+    ha_host_add_group(r->in.arena, r->out, count, max > count ? max : count);
     for (uint32_t i = 1; i <= count; i++, turn += n_turns) {
         node = pool_node(r, pool, zone, "", i, &node);
         if (names != NULL && turn < names->n) {
@@ -411,10 +410,9 @@ int ha_host_read_nodes(struct ha_host_reader *r)
     bool has_nodes = !ha_yaml_is_null(nodes);
     int code;
 
-    r->out->node = sim_arena_calloc(r->in.arena, HA_MOST_NODES, sizeof(*r->out->node));
+    r->out->node = sim_arena_calloc(r->in.arena, 1, sizeof(*r->out->node));
     r->out->spare = sim_arena_calloc(r->in.arena, 1, sizeof(*r->out->spare));
-    r->out->group =
-        sim_arena_calloc(r->in.arena, HA_MOST_NODES, sizeof(*r->out->group));
+    r->out->group = sim_arena_calloc(r->in.arena, 1, sizeof(*r->out->group));
     r->out->n_groups = 1;
     ha_intern_init(&r->node_name, r->in.arena);
     if (r->objects->nodes != NULL && r->objects->nodes->n > 0) {

@@ -385,9 +385,8 @@ static void write_group(struct ha_shaper *s, const struct ha_node_row *first)
                            HA_MOST_NODES);
         return;
     }
-    spare.group = host->n_groups++;
-    host->group[spare.group] =
-        (struct ha_node_group){.count = group->count, .max = group->max};
+    spare.group = host->n_groups;
+    ha_host_add_group(s->arena, host, group->count, group->max);
     for (uint32_t i = 0, number = 0; i < n; i++) {
         const char *name;
 
@@ -434,9 +433,11 @@ static void write_host(struct ha_shaper *s)
             write_group(s, row);
         }
         if (!row->is_absent) {
-            host->node[host->n_nodes] = row->node;
-            host->node[host->n_nodes].group = group != 0 ? host->n_groups - 1 : 0;
-            ha_host_share_status(s->arena, host, host->n_nodes++);
+            struct ha_host_node node = row->node;
+
+            node.group = group != 0 ? host->n_groups - 1 : 0;
+            ha_host_add_node(s->arena, host, &node);
+            ha_host_share_status(s->arena, host, host->n_nodes - 1);
         }
     }
     SIM_CHECK(host->n_nodes == s->n_present);
@@ -473,8 +474,26 @@ void ha_shaper_close(struct ha_shaper *s)
     sim_free(s->group);
 }
 
-/* The list doubles at each power of two. Room for the most nodes would be wasteful,
+/* ---- the host's lists ---- */
+
+/* Each list doubles at each power of two. Room for the most nodes would be wasteful,
  * because a comparison keeps dozens of hosts. */
+void ha_host_add_node(struct sim_arena *arena, struct ha_host *host,
+                      const struct ha_host_node *node)
+{
+    host->node = ha_with_room(arena, host->node, host->n_nodes, sizeof(*node));
+    host->node[host->n_nodes++] = *node;
+}
+
+void ha_host_add_group(struct sim_arena *arena, struct ha_host *host, uint32_t count,
+                       uint32_t max)
+{
+    SIM_CHECK(host->n_groups > 0);
+    host->group =
+        ha_with_room(arena, host->group, host->n_groups, sizeof(*host->group));
+    host->group[host->n_groups++] = (struct ha_node_group){.count = count, .max = max};
+}
+
 void ha_host_add_spare(struct sim_arena *arena, struct ha_host *host,
                        const struct ha_host_node *node)
 {

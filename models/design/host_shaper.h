@@ -69,7 +69,12 @@ void ha_shaper_changed(struct ha_shaper *s, const struct ha_node_row *row);
 /* Replaces the machine of a row by one of another size. Its Pods need a node again. */
 void ha_shaper_resized(struct ha_shaper *s, struct ha_node_row *row);
 
-/* Appends a spare to a list that is empty, or that this function has filled. */
+/* Each of these appends to a list of the host, which may move. Only that function may
+ * have filled the list, except for the first group, which stands for "none". */
+void ha_host_add_node(struct sim_arena *arena, struct ha_host *host,
+                      const struct ha_host_node *node);
+void ha_host_add_group(struct sim_arena *arena, struct ha_host *host, uint32_t count,
+                       uint32_t max);
 void ha_host_add_spare(struct sim_arena *arena, struct ha_host *host,
                        const struct ha_host_node *node);
 

@@ -271,10 +271,9 @@ struct ha_settings ha_settings_join(struct sim_arena *arena, struct ha_settings 
 
 /* ---- without reading the input again ---- */
 
-static void *copy_of(struct sim_arena *arena, const void *items, size_t n, size_t most,
-                     size_t size)
+static void *copy_of(struct sim_arena *arena, const void *items, size_t n, size_t size)
 {
-    return memcpy(sim_arena_calloc(arena, most, size), items, n * size);
+    return memcpy(sim_arena_calloc(arena, n + 1, size), items, n * size);
 }
 
 bool ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
@@ -287,7 +286,7 @@ bool ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
     *d = *today;
     sim_arena_init(a);
     struct ha_yaml *tree = ha_yaml_share_map(a, today->host_values);
-    struct ha_other_pods *pods = copy_of(a, h->others, 1, 1, sizeof(*pods));
+    struct ha_other_pods *pods = copy_of(a, h->others, 1, sizeof(*pods));
     bool is_set = true;
 
     for (uint32_t i = 0; i < settings.n && is_set; i++) {
@@ -303,11 +302,11 @@ bool ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
                                .out = h};
 
     d->host_values = tree;
-    h->node = copy_of(a, h->node, h->n_nodes, HA_MOST_NODES, sizeof(*h->node));
-    h->spare = copy_of(a, h->spare, h->n_spares, h->n_spares + 1, sizeof(*h->spare));
-    h->group = copy_of(a, h->group, h->n_groups, HA_MOST_NODES, sizeof(*h->group));
+    h->node = copy_of(a, h->node, h->n_nodes, sizeof(*h->node));
+    h->spare = copy_of(a, h->spare, h->n_spares, sizeof(*h->spare));
+    h->group = copy_of(a, h->group, h->n_groups, sizeof(*h->group));
     h->others = pods;
-    pods->pod = copy_of(a, pods->pod, pods->n, pods->n + 1, sizeof(*pods->pod));
+    pods->pod = copy_of(a, pods->pod, pods->n, sizeof(*pods->pod));
     ha_intern_init(&r.node_name, a);
     for (uint32_t n = 0; n < h->n_nodes; n++) {
         (void)ha_intern_text(&r.node_name, h->node[n].name);
