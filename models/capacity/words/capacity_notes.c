@@ -362,7 +362,8 @@ static void note_row(struct noter *n, const struct ha_alternative *row)
         !ha_host_provider(n->design)->has_cloud_controller) {
         note(n, LEFT_OUT("site costs"), NULL);
     }
-    if (n->d->question.varies_type && row->c->pools->pool->has_gpus) {
+    if (n->d->question.varies_type && row->c->pools->pool->has_gpus &&
+        ha_rival_with_gpus(n->d) == NULL) {
         note(n, ASSUMED("the pods can use any GPU model"), NULL);
     }
     note_drains(n);

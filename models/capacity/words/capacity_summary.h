@@ -123,6 +123,10 @@ const char *ha_row_sentence(struct sim_arena *arena,
 bool ha_has_unlisted_nodes(const struct ha_capacity_decision *d,
                            const struct ha_alternative *row);
 
+/* Returns a row with GPUs if the type that is chosen for a new cluster has none, or
+ * NULL (warning_lines.c). */
+const struct ha_alternative *ha_rival_with_gpus(const struct ha_capacity_decision *d);
+
 /* Adds the warnings (warning_lines.c). */
 void ha_capacity_add_warnings(struct ha_capacity_summary *summary,
                               struct sim_arena *arena);

@@ -299,24 +299,31 @@ static bool has_accelerators(const struct ha_alternative *row)
            ha_instance_type_find(row->size.pool->type, &type) && type.has_accelerators;
 }
 
+const struct ha_alternative *ha_rival_with_gpus(const struct ha_capacity_decision *d)
+{
+    if (!d->is_new || d->chosen == NULL || has_accelerators(d->chosen)) {
+        return NULL;
+    }
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        if (has_accelerators(row)) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
 /* A running pool keeps its GPUs (row_contest.c). For a new cluster, only the list of
  * types suggests that the pods need any. */
 static void add_lost_gpus(struct ha_capacity_summary *summary, struct sim_arena *arena)
 {
     const struct ha_capacity_decision *d = summary->decision;
+    const struct ha_alternative *rival = ha_rival_with_gpus(d);
 
-    if (!d->is_new || has_accelerators(d->chosen)) {
-        return;
-    }
-    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
-        if (has_accelerators(row)) {
-            ha_warning_add(
-                summary, "The recommended node type has no GPUs",
-                TEXT("Unlike %s, %s has no GPUs or other accelerators. If "
-                     "your pods need them, compare only types that have them.",
-                     row->name, d->chosen->name));
-            return;
-        }
+    if (rival != NULL) {
+        ha_warning_add(summary, "The recommended node type has no GPUs",
+                       TEXT("Unlike %s, %s has no GPUs or other accelerators. If "
+                            "your pods need them, compare only types that have them.",
+                            rival->name, d->chosen->name));
     }
 }
 

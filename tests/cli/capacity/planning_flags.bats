@@ -139,6 +139,17 @@ pools() {
     done
 }
 
+@test "the GPU model is an assumption only if the chosen type has GPUs" {
+    local load=(fleet --requests "cpu=20,memory=60Gi" --node-sizes)
+    nines "${load[@]}" g4dn.2xlarge,g5.2xlarge
+    out_has "GPU model"
+    for types in m6i.2xlarge,g5.2xlarge g5.2xlarge,m6i.2xlarge; do
+        nines "${load[@]}" $types
+        expect_code 0
+        [[ $(tr -s ' \n' ' ' <<<"$out") != *"GPU model"* ]]
+    done
+}
+
 @test "a stated share of the pod slots is named as the pod count" {
     pools 'usage: {cpu: 30%, memory: 30%, pods: 30%}'
     nines fleet "$host"
