@@ -300,12 +300,13 @@ void ha_fields_add_note(struct ha_notes *notes, struct sim_arena *arena,
 
         ha_notes_put(
             notes, arena,
-            (struct ha_note){
-                n <= 2 ? ha_left_out(HA_DECISIVE, "%s", bare)
-                       : ha_left_out(HA_DECISIVE, "%s and %u other fields",
-                                     list->field[0].name, n - 1),
-                sim_arena_printf(arena, "not simulated: %s", bare),
-                sim_arena_printf(arena, "the field%s %s", n == 1 ? "" : "s", bare)});
+            (struct ha_note){.tag = n <= 2 ? ha_left_out(HA_DECISIVE, "%s", bare)
+                                           : ha_left_out(HA_DECISIVE,
+                                                         "%s and %u other fields",
+                                                         list->field[0].name, n - 1),
+                             .text = sim_arena_printf(arena, "not simulated: %s", bare),
+                             .bare = sim_arena_printf(arena, "the field%s %s",
+                                                      n == 1 ? "" : "s", bare)});
     }
 }
 

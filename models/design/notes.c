@@ -86,8 +86,9 @@ void ha_notes_add(struct ha_notes *notes, struct sim_arena *arena,
     va_list ap;
 
     va_start(ap, fmt);
-    ha_notes_put(notes, arena,
-                 (struct ha_note){.tag = tag, .text = ha_sentence(arena, fmt, ap)});
+    ha_notes_put(
+        notes, arena,
+        (struct ha_note){.tag = tag, .text = ha_sentence(arena, fmt, ap), .form = fmt});
     va_end(ap);
 }
 

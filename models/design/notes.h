@@ -57,6 +57,7 @@ struct ha_note {
     struct ha_note_tag tag;
     const char *text; /* a sentence without full stop; NULL: it is only a brief */
     const char *bare; /* the text without the words of its kind's title; or NULL */
+    const char *form; /* the format of the text, to compare by address; or NULL */
 };
 
 /* A list is a value: adding to a copy does not change the original. */

@@ -308,8 +308,9 @@ static void write_note(struct settler *s)
     }
     if (all->n > 1) {
         ha_notes_put(notes, arena,
-                     (struct ha_note){ha_left_out(HA_MINOR, "split brain"),
-                                      "not simulated: " LEFT_OUT, LEFT_OUT});
+                     (struct ha_note){.tag = ha_left_out(HA_MINOR, "split brain"),
+                                      .text = "not simulated: " LEFT_OUT,
+                                      .bare = LEFT_OUT});
     }
 }
 

@@ -130,21 +130,26 @@ static bool is_assumption(const struct ha_note *note)
     return note->tag.kind == HA_NOTE_ASSUMED && note->text != NULL;
 }
 
-/* Marks the notes of the base design that variant i may share. An assumption that only
- * the variant has may be one of the base's with other figures, so it marks them all. */
+/* Does the list have this assumption, perhaps with other figures? */
+static bool has_assumption(struct ha_notes notes, const struct ha_note *note)
+{
+    for (uint32_t i = 0; i < notes.n; i++) {
+        if (is_assumption(&notes.note[i]) && notes.note[i].form == note->form) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Marks the notes of the base design that variant i may share. */
 static void mark_shared(const struct ha_sweep *sweep, uint32_t i, bool *is_kept)
 {
     struct ha_variant variant = sweep->cells.variant[i];
-    const struct ha_notes own =
-        ha_variant_load(&variant) ? variant.target->notes : (struct ha_notes){.n = 0};
-    bool has_new = false;
 
-    for (uint32_t k = 0; k < own.n; k++) {
-        has_new |=
-            is_assumption(&own.note[k]) && !ha_notes_have(sweep->notes, &own.note[k]);
-    }
-    for (uint32_t k = 0; k < sweep->notes.n; k++) {
-        is_kept[k] |= has_new || ha_notes_have(own, &sweep->notes.note[k]);
+    if (ha_variant_load(&variant)) {
+        for (uint32_t k = 0; k < sweep->notes.n; k++) {
+            is_kept[k] |= has_assumption(variant.target->notes, &sweep->notes.note[k]);
+        }
     }
     ha_variant_release(&variant);
 }

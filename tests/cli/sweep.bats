@@ -412,6 +412,10 @@ END
     expect_code 0
     out_has "only node failures"
     refute grep -q "the virtual IP is assumed" "$BATS_TEST_TMPDIR/out"
+    # The second parameter brings an assumption of its own.
+    nines sweep "${vip[@]}" loadBalancer.failover=3s,60s nodeMtbf=10d,20d
+    out_has "3 zones are assumed"
+    refute grep -q "the virtual IP is assumed" "$BATS_TEST_TMPDIR/out"
 }
 
 @test "a slide with a long title still names the user's own failure rates" {

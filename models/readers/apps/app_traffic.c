@@ -322,12 +322,12 @@ static void note_path(struct ha_app *app, const struct way *way,
             sim_arena_printf(app->in.arena, "requests reach %.60s through %s", s->name,
                              traffic->path->title));
 
-        ha_notes_put(
-            &app->design->notes, app->in.arena,
-            (struct ha_note){way->is_assumed ? HA_ASSUMED : HA_REMARK,
-                             sim_arena_printf(app->in.arena, "%s%s", bare,
-                                              way->is_assumed ? " (assumed)" : ""),
-                             bare});
+        ha_notes_put(&app->design->notes, app->in.arena,
+                     (struct ha_note){
+                         .tag = way->is_assumed ? HA_ASSUMED : HA_REMARK,
+                         .text = sim_arena_printf(app->in.arena, "%s%s", bare,
+                                                  way->is_assumed ? " (assumed)" : ""),
+                         .bare = bare});
     }
 }
 
