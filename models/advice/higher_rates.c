@@ -12,7 +12,6 @@
 
 #include "models/advice/decision/rate_curves.h"
 #include "models/advice/words/decision_words.h"
-#include "models/advice/words/larger_sizes.h"
 #include "models/analysis/quorum_losses.h"
 #include "models/text/activity.h"
 
@@ -96,8 +95,8 @@ void ha_try_higher_rates(struct ha_advice *advice)
         curve->is_larger = is_larger(&row->finding.target->design,
                                      &s->recommended->row->finding.target->design);
         curve->n_may_lose = ha_quorum_of(&row->finding).n_may_lose;
-        curve->counts_failed_zone =
-            row->tolerates >= HA_SURVIVES_ZONE && ha_counts_failed_zone(row);
+        curve->counts_failed_zone = row->tolerates >= HA_SURVIVES_ZONE &&
+                                    row->waypoint->lint.counts_failed_zone;
         curve->down_s[0] = ha_printed_row(row)->downtime_s;
         for (int k = 1; k < HA_N_RATE_FACTORS; k++) {
             ha_activity(c->n + 1, s->n, "simulating %s with higher failure rates",

@@ -140,6 +140,9 @@ struct ha_lint {
     struct {
         uint32_t node, zone, drain;
     } safe_minimum[HA_MOST_WORKLOADS];
+    /* A failed zone can keep a needed member Pending. That is a finding only where the
+     * cure is safe (failed_zone_counts.c). */
+    bool counts_failed_zone;
 
     /* Only while the rules run. */
     const struct ha_lint_rule *rule;    /* the one that looks for mistakes now */

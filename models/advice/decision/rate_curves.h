@@ -17,7 +17,7 @@ struct ha_rate_curve {
     struct sim_estimate down_s[HA_N_RATE_FACTORS];
     bool is_larger;      /* True if it has more replicas than the recommended design. */
     uint32_t n_may_lose; /* The members that its quorum may lose. */
-    /* True if it tolerates a zone outage, but has the finding failed-zone-counts. */
+    /* True if it tolerates a zone outage, but its spread counts the failed zone. */
     bool counts_failed_zone;
 };
 

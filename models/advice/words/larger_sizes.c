@@ -18,6 +18,11 @@
 
 #define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
 
+/* What happens without nodeTaintsPolicy: Honor. */
+#define STAYS_PENDING                                                                  \
+    "a member that restarts during a zone outage can stay Pending, because the "       \
+    "spread constraint still counts the failed zone"
+
 static const struct ha_lint_rule *const failed_zone =
     &ha_lint_rules[HA_LINT_failed_zone_counts];
 
@@ -77,16 +82,17 @@ static const char *find_cause(const struct ha_advice_row *row,
     return cause;
 }
 
-bool ha_counts_failed_zone(const struct ha_advice_row *row)
+const char *ha_failed_zone_words(const struct ha_advice_row *row)
 {
     const struct ha_lint *lint = &row->waypoint->lint;
 
     for (uint32_t i = 0; i < lint->n; i++) {
         if (lint->finding[i].rule == failed_zone) {
-            return true;
+            return STAYS_PENDING ". nodeTaintsPolicy: Honor prevents that.";
         }
     }
-    return false;
+    return STAYS_PENDING ". nodeTaintsPolicy: Honor prevents that, but lets members "
+                         "crowd into the other zones.";
 }
 
 static bool is_surely_worse(const struct ha_advice_row *row,
@@ -112,7 +118,7 @@ static bool is_larger_and_worse(const struct ha_decision *d,
 
     return is_surely_worse(row, than) ||
            (cause != NULL && ha_cause_mode(cause) == HA_FM_ZONE_MAJOR &&
-            ha_counts_failed_zone(row));
+            row->waypoint->lint.counts_failed_zone);
 }
 
 static const char *worse_words(const struct ha_decision *d,
@@ -138,9 +144,8 @@ static const char *worse_words(const struct ha_decision *d,
     if (large->row->tolerates < HA_SURVIVES_ZONE && !large->row->is_lucky) {
         return TEXT("%s, which that size does not always tolerate.", text);
     }
-    if (ha_counts_failed_zone(large->row)) {
-        return TEXT("%s: " HA_STAYS_PENDING ". nodeTaintsPolicy: Honor prevents that.",
-                    text);
+    if (large->row->waypoint->lint.counts_failed_zone) {
+        return TEXT("%s: %s", text, ha_failed_zone_words(large->row));
     }
     return TEXT("%s.", text);
 }
@@ -161,7 +166,7 @@ static const char *cured_words(const struct ha_decision *d, const struct ha_summ
         return NULL;
     }
     return TEXT("With %s, the fixes include nodeTaintsPolicy: Honor. Without "
-                "it, " HA_STAYS_PENDING ".",
+                "it, " STAYS_PENDING ".",
                 names);
 }
 

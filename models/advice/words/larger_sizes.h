@@ -10,12 +10,8 @@
 const char *ha_larger_size_words(const struct ha_decision *d,
                                  const struct ha_summary *s);
 
-/* What happens without nodeTaintsPolicy: Honor. */
-#define HA_STAYS_PENDING                                                               \
-    "a member that restarts during a zone outage can stay Pending, because the "       \
-    "spread constraint still counts the failed zone"
-
-/* Does the row have the finding failed-zone-counts? */
-bool ha_counts_failed_zone(const struct ha_advice_row *row);
+/* Says what happens to a row whose spread counts a failed zone, and what helps. The
+ * words begin in the middle of a sentence. */
+const char *ha_failed_zone_words(const struct ha_advice_row *row);
 
 #endif

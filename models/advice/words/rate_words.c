@@ -94,8 +94,8 @@ const char *ha_rates_cause(const struct ha_decision *d)
     if (!ha_rate_failed_zone(d->rates, &pair)) {
         return NULL;
     }
-    return TEXT("With %s, " HA_STAYS_PENDING ". nodeTaintsPolicy: Honor prevents that.",
-                size_name(d, pair.worse));
+    return TEXT("With %s, %s", size_name(d, pair.worse),
+                ha_failed_zone_words(d->summary->row[pair.worse].row));
 }
 
 const char *ha_rates_title(const struct ha_decision *d)

@@ -10,8 +10,9 @@
  * a restart at once, so it matters only where failures are frequent.
  *
  * With nodeTaintsPolicy Honor, the failed zone is left out. Pods that can move would
- * then crowd into the remaining zones and stay there, so the rule is only for pods
- * whose volumes hold them in their zones.
+ * then crowd into the remaining zones and stay there, so the finding is only for pods
+ * whose volumes hold them in their zones. For the others, the rule only records the
+ * fact, with which a comparison explains its figures.
  */
 #include <string.h>
 
@@ -25,7 +26,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     const struct ha_workload *w = pods->workload;
     const int32_t at = ha_lint_find_spread(pods, HA_LINT_ZONE_LABEL);
 
-    if (at < 0 || !ha_volumes_hold_pods(lint->design, w, false)) {
+    if (at < 0) {
         return;
     }
     const char *path =
@@ -47,7 +48,11 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     const int64_t n_left = w->replicas - (w->replicas + n_zones - 1) / n_zones;
 
     /* The pods must tolerate the outage at all, but not with maxSkew pods a zone. */
-    if (n_left >= needed && skew <= (needed - 1) / (n_zones - 1)) {
+    if (n_left < needed || skew > (needed - 1) / (n_zones - 1)) {
+        return;
+    }
+    lint->counts_failed_zone = true;
+    if (ha_volumes_hold_pods(lint->design, w, false)) {
         ha_lint_add(
             lint, path,
             "this constraint counts a failed zone as empty: a pod of %s that "

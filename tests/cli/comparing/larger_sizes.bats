@@ -44,3 +44,15 @@ finds() {
     tr -s ' \n' ' ' <<<"$out" |
         grep -F 'With 4 nodes, downtime is higher than with 3 nodes, mostly from node crashes.'
 }
+
+# The default disks of AKS are zone-redundant, so they let a member move to another zone.
+@test "members that can move get the cause too, with the drawback of its cure, and no such fix" {
+    local spread=StatefulSet/etcd.spec.template.spec.topologySpreadConstraints
+    local question=(configs/applications/etcd.yaml --nodes 6 --node-type Standard_D4s_v5
+        --replicas "3,5" --failure-rate 10x --inject "node,zone" --precision 2.5%)
+
+    nines compare "${question[@]}" --set "${spread}[0].nodeTaintsPolicy=null" \
+        --export "json=$BATS_TEST_TMPDIR/a.json"
+    tr -s ' \n' ' ' <<<"$out" | grep -F 'Honor prevents that, but lets members crowd'
+    jq -e '[.fixed[]?.fixes[]] | index("failed-zone-counts") == null' "$BATS_TEST_TMPDIR/a.json"
+}
