@@ -45,6 +45,11 @@ out_has() {
     grep -qF -- "$1" "$BATS_TEST_TMPDIR/out" || { echo "stdout: $out"; return 1; }
 }
 
+# says TEXT: the last run printed it, wherever its lines broke.
+says() {
+    tr -s ' \n' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; return 1; }
+}
+
 # lines_beside_table: counts the lines of a first screen, from stdin. Its table is the
 # second of three paragraphs.
 lines_beside_table() {

@@ -14,11 +14,6 @@ ends() {
     expect_code "$1"
 }
 
-# says TEXT: the last run printed it, wherever its lines broke.
-says() {
-    tr -s ' \n' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; return 1; }
-}
-
 # host NAME ZONES NODES_IN_EACH [MORE_KEYS]
 host() {
     file "$1.yaml" <<<"{apiVersion: nines/v1, kind: Host, zones: [$2],

@@ -116,7 +116,7 @@ node() {
     decides 0 '(.saving | counts) == [6, 6, 3]' "$tmp/eks.yaml" --set host.usage=30%
     jq -e 'all(.sizes[0].pools[]; .nodes_needed.zone_loss <= 6)' <<<"$out"
     nines fleet "$tmp/eks.yaml" --set host.usage=60% --vary spot=33%,67%
-    tr -s ' \n' ' ' <<<"$out" | grep -F "stay in their pool"
+    says "stay in their pool"
     eks '{name: blue, desiredCapacity: 6}, {name: green, desiredCapacity: 6}'
     nines fleet "$tmp/eks.yaml" --set host.usage=60%
     tr -s ' \n' ' ' <<<"$out" | grep -F "can move between pools"

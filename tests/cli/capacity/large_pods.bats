@@ -5,10 +5,6 @@
 
 load ../helpers
 
-says() {
-    [[ $(tr -s ' \n' ' ' <<<"$out") = *"$1"* ]] || { echo "$out"; return 1; }
-}
-
 # made POOLS: writes $dump. A pool lists the CPUs of the Pods on each of its nodes, which have 16.
 made() {
     dump=$BATS_TEST_TMPDIR/dump.json

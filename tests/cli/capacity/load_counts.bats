@@ -14,10 +14,6 @@ setup() {
     eks=$tmp/eks.yaml
 }
 
-says() {
-    tr -s '\n ' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; false; }
-}
-
 eks() {
     file eks.yaml <<<"{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig,
   metadata: {name: c}, availabilityZones: [a, b, c], managedNodeGroups: [$1]}"

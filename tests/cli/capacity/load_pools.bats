@@ -99,11 +99,6 @@ answers() {
     done
 }
 
-# reads TEXT: the last screen has this text, however its lines are broken.
-reads() {
-    tr -s ' \n' ' ' <<<"$out" | grep -F -- "$1"
-}
-
 @test "a shortage that another pool could absorb is stated with its condition" {
     local pools='{name: wide, count: 3, usage: 75%}, {name: small, count: 1, usage: 75%'
 
@@ -111,14 +106,14 @@ reads() {
     host "nodePools: [$pools, labels: {tier: small}}]"
     nines fleet "$cluster"
     expect_code 3
-    reads "during a node failure if pods stay in their pool."
-    reads "are small and stay in their pool"
+    says "during a node failure if pods stay in their pool."
+    says "are small and stay in their pool"
     nines fleet "$cluster" --survive node --growth 50%/year
     expect_code 3
-    reads "first shortage occurs only if pods stay in their pool."
+    says "first shortage occurs only if pods stay in their pool."
     # At 95% they fill 11.4 nodes, so moving does not help.
     host "nodePools: [${pools//75/95}, labels: {tier: small}}]"
     nines fleet "$cluster"
-    reads "during a node failure."
-    refute reads "if pods stay"
+    says "during a node failure."
+    refute says "if pods stay"
 }

@@ -24,11 +24,6 @@ setup() {
         containers: [{name: web, image: example/web, resources: {requests: {cpu: "1"}}}]}}}}'
 }
 
-# says TEXT: the screen has this text, wherever its lines break.
-says() {
-    tr -s '\n ' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; false; }
-}
-
 # objects ITEMS: writes $dump. A node has 8 CPUs, and lies in the zone of its first letter.
 objects() {
     jq -n 'def node($name): {apiVersion: "v1", kind: "Node", spec: {providerID: "aws:///z/i"},

@@ -9,11 +9,6 @@ POOLS=configs/reviews/pools-host.yaml
 SCALES='iam: {withAddonPolicies: {autoScaler: true}}'
 BATCH='name: batch, instanceType: m5.2xlarge, labels: {pool: batch}'
 
-# says TEXT: the screen has this text, wherever its lines break.
-says() {
-    tr -s '\n ' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; false; }
-}
-
 # eks GROUPS REPLICAS CPU [RULES]: runs fleet for one Deployment on these node groups.
 eks() {
     file eks.yaml <<<"{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig,

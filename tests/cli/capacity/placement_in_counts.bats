@@ -15,10 +15,6 @@ setup() {
     file tenant.yaml <<<'sync: {toHost: {ingresses: {enabled: true}}}' # It has one replica.
 }
 
-says() {
-    tr -s '\n ' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; false; }
-}
-
 eks() {
     file eks.yaml <<<"{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig,
   metadata: {name: c}, availabilityZones: [${2:-a, b, c}], managedNodeGroups: [$1]}"

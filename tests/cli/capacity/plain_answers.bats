@@ -5,10 +5,6 @@
 
 load ../helpers
 
-says() {
-    [[ $(tr -s ' \n' ' ' <<<"$out") = *"$1"* ]] || { echo "$out"; return 1; }
-}
-
 # eks ZONES GROUPS: writes $eks.
 eks() {
     eks=$BATS_TEST_TMPDIR/eks.yaml

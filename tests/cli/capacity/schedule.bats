@@ -12,10 +12,6 @@ setup() {
     tmp=$BATS_TEST_TMPDIR
 }
 
-says() {
-    [[ $(tr -s ' \n' ' ' <<<"$out") = *"$1"* ]] || { echo "$out"; return 1; }
-}
-
 @test "the head's price is the sum of the schedule, and the slides agree with the screen" {
     tests/laws/printed_schedule.py "$NINES" price 1 6
     tests/laws/printed_schedule.py "$NINES" slides 1 6

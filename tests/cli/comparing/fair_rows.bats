@@ -25,10 +25,6 @@ is() {
     jq -e "$1" "$t/json" || { echo "$out"; return 1; }
 }
 
-says() {
-    tr -s ' \n' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; return 1; }
-}
-
 slide_says() {
     pdftotext "$t/deck/slides.pdf" - | tr -s ' \n' ' ' | grep -F -- "$1"
 }

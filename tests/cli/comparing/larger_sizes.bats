@@ -41,8 +41,7 @@ finds() {
 # With independent crashes, four members are down twice as long as three: C(4, 2) / C(3, 2).
 @test "a larger size with more downtime is named with its cause" {
     nines compare --control-plane kubeadm --replicas 3,4 --inject node --mtbf 30d --mttr 4h
-    tr -s ' \n' ' ' <<<"$out" |
-        grep -F 'With 4 nodes, downtime is higher than with 3 nodes, mostly from node crashes.'
+    says 'With 4 nodes, downtime is higher than with 3 nodes, mostly from node crashes.'
 }
 
 # The default disks of AKS are zone-redundant, so they let a member move to another zone.
@@ -53,6 +52,6 @@ finds() {
 
     nines compare "${question[@]}" --set "${spread}[0].nodeTaintsPolicy=null" \
         --export "json=$BATS_TEST_TMPDIR/a.json"
-    tr -s ' \n' ' ' <<<"$out" | grep -F 'Honor prevents that, but lets members crowd'
+    says 'Honor prevents that, but lets members crowd'
     jq -e '[.fixed[]?.fixes[]] | index("failed-zone-counts") == null' "$BATS_TEST_TMPDIR/a.json"
 }

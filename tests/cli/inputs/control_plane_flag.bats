@@ -10,11 +10,6 @@ values=configs/designs/guide.yaml
 kubeadm=configs/designs/kubeadm-3-nodes-3-zones.yaml
 quick=(-j 1 --method crude --years 1)
 
-# says TEXT: the answer has this text, wherever its lines break.
-says() {
-    [[ $(tr -s ' \n' ' ' <<<"$out") = *"$1"* ]] || { echo "$out"; return 1; }
-}
-
 # pasted HINT ARGUMENT...: the command is refused, and its hint works in a shell.
 pasted() {
     nines "${@:2}"

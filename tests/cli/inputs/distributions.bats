@@ -8,11 +8,6 @@ load ../helpers
 quick=(-j 1 --method crude --years 1)
 spans="virtual IP works in every zone"
 
-# says TEXT: the answer has this text, wherever its lines break.
-says() {
-    [[ $(tr -s ' \n' ' ' <<<"$out") = *"$1"* ]] || { echo "$out"; return 1; }
-}
-
 # moves_in TIME ARGUMENT...: the API is down this long if the holder of its address crashes.
 moves_in() {
     nines trace --do "node-crash=address leader" "${@:2}"
