@@ -1,4 +1,4 @@
-# Runs .ci/run on each change, and the demo on macOS. For a tag such as v0.17.0, it then attaches
+# Runs .ci/run on each change, and the demo on macOS. For a tag such as v0.18.0, it then attaches
 # the archives of `make dist` to a release. actionlint accepts this file; it has not yet run on GitHub.
 name: ci
 

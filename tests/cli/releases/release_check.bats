@@ -131,7 +131,7 @@ rerun_after() {
     install -D "$rechecks" tests/release/rechecks.txt
     [ "$(rerun_after README.md)" = "fuzz laws soak long-examples ci" ]
     first=$(git rev-parse --short=8 HEAD)
-    [ "$(rerun_after models/advice/words/a.c)" = "long-examples ci" ]
+    [ "$(rerun_after models/wording/a.c)" = "long-examples ci" ]
     [ "$(rerun_after models/readers/a.c)" = "fuzz laws long-examples ci" ]
     grep -E "^soak +green .* $first$" build/screen
     grep -E "^fuzz +green .* $(git rev-parse --short=8 HEAD)$" build/screen
