@@ -145,7 +145,7 @@ rerun_after() {
             [ "$part" = all ] || grep -q "^$part " tests/release/parts.txt
         done
         for path in "${row[@]:1}"; do
-            [[ $path = *'*'* || -e $path ]]
+            [[ $path = *'*'* || -e ${path#:!} ]]
         done
     done < <(grep '^[a-z]' "$rechecks")
 }
