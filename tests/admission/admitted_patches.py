@@ -8,6 +8,7 @@ In a namespace of its own, the server must accept each sample, the update to the
 sample, and a pod of each template before and after it. An update may be refused only for an
 immutable field of a StatefulSet, and only if the patch has a migration; that StatefulSet is
 then created anew. For vCluster values, the objects are those that nines renders.
+The exception is an object with a removed API version, which the server must reject at first.
 
 A pod inside a vCluster meets two API servers. So the pod that the server returns is sent to it
 again, as the syncer sends it to the host cluster.
@@ -38,6 +39,7 @@ WORKLOADS = ("Deployment", "StatefulSet")
 POLICIES = ("PriorityClass", "ResourceQuota", "LimitRange", "PodDisruptionBudget")
 N_SEEDS = 60
 IMMUTABLE = "updates to statefulset spec for fields other than"
+UNKNOWN_VERSION = "no matches for kind"
 
 
 def output(*command):
@@ -169,10 +171,21 @@ def write_fix(rule, path, findings):
     return path.read_text() != before
 
 
+def without_removed(kubectl, space, objects):
+    """The server confirms the finding removed-api: it does not know some object's version."""
+    known = [thing for thing in objects if UNKNOWN_VERSION not in
+             kubectl("apply", "--dry-run=server", "-n", space, "-f", "-", objects=[thing]).stderr]
+    assert known != objects, "the server still has the API version"
+    return known
+
+
 def judge(kubectl, space, rule, path, must_change):
     findings = findings_of(rule, path)
     assert kubectl("create", "namespace", space).returncode == 0
-    before = admit(kubectl, space, objects_of(path), "before the patch")
+    objects = objects_of(path)
+    if rule == "removed-api":
+        objects = without_removed(kubectl, space, objects)
+    before = admit(kubectl, space, objects, "before the patch")
     if not write_fix(rule, path, findings):
         assert not must_change, "the fix is not written"
         return "left out"
