@@ -164,6 +164,12 @@ static void add_highest(struct cli_document *doc, const struct ha_decision *d)
     const struct ha_slo_gap *gap = &d->gap;
     const struct ha_answer_row *r = d->answer->recommended;
 
+    if (gap->higher_may_hold) {
+        cli_add_sentence(doc, TEXT("An SLO of %s%% is met by %s. To test a higher one, "
+                                   "add --slo.",
+                                   gap->holds, r->name));
+        return;
+    }
     cli_add_sentence(doc, TEXT("The highest common SLO that %s meets is %s%%%s.",
                                r->name, gap->holds,
                                gap->perhaps != NULL

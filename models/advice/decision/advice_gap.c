@@ -32,19 +32,22 @@ static double share_within(const struct sim_service_result *s, double budget_s)
     return all > 0 ? within / all : 0;
 }
 
-/* Only a user who has asked about an SLO waits for one more simulation. */
-static bool holds_with_omissions(const struct ha_decision *d,
-                                 const struct ha_advice_row *row,
-                                 const struct ha_slo *slo)
+/* Only a user who has asked about an SLO waits for one more simulation. For others, the
+ * verdict may stay open. */
+static enum ha_verdict verdict_with_omissions(const struct ha_decision *d,
+                                              const struct ha_advice_row *row,
+                                              const struct ha_slo *slo)
 {
     const struct sim_service_result *s = ha_focus(&row->finding);
 
-    if (d->slo.is_asked) {
-        return ha_deciding_omissions(&row->finding, slo, &d->path.all->runner.study,
-                                     NULL) == 0;
+    if (!d->slo.is_asked) {
+        return ha_omissions_screen(slo, s->unavailability.value,
+                                   ha_omitted_of(&row->finding));
     }
-    return ha_omissions_screen(slo, s->unavailability.value,
-                               ha_omitted_of(&row->finding)) == HA_SLO_MET;
+    const unsigned deciding =
+        ha_deciding_omissions(&row->finding, slo, &d->path.all->runner.study, NULL);
+
+    return deciding == 0 ? HA_SLO_MET : HA_SLO_MISSED;
 }
 
 static void find_highest(struct ha_decision *d, const struct ha_advice_row *row)
@@ -77,11 +80,17 @@ static void find_highest(struct ha_decision *d, const struct ha_advice_row *row)
             ha_verdict_of_all(ha_slo_judge(&other, met, s->unavailability),
                               ha_slo_judge_mean(&other, cautious->unavailability));
 
-        if (verdict != HA_SLO_MISSED && !holds_with_omissions(d, row, &other)) {
+        if (verdict == HA_SLO_MISSED) {
+            return;
+        }
+        const enum ha_verdict with_omissions = verdict_with_omissions(d, row, &other);
+
+        if (with_omissions != HA_SLO_MET) {
+            d->gap.higher_may_hold = with_omissions == HA_SLO_OPEN;
             return;
         }
         if (verdict != HA_SLO_MET) {
-            d->gap.perhaps = verdict == HA_SLO_OPEN ? usual_slos[i] : NULL;
+            d->gap.perhaps = usual_slos[i];
             return;
         }
         d->gap.holds = usual_slos[i];

@@ -59,6 +59,8 @@ struct ha_slo_gap {
     const char *holds;
     /* The next higher SLO if the verdict on it is undecided, or else NULL. */
     const char *perhaps;
+    /* True if the next higher SLO needs a simulation that only --slo starts. */
+    bool higher_may_hold;
     /* The name of the largest cause of downtime, or NULL if there is no downtime. */
     const char *cause;
     /* The remaining fields are filled only if the SLO is missed, and the largest cause

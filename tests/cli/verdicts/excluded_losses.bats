@@ -43,6 +43,12 @@ one_server() {
     answers 0 '.slo.verdict == "met"' run $web --slo 99.5 "${brief[@]}"
 }
 
+@test "without --slo, the details call no SLO the highest if a higher one is met when asked" {
+    answers 0 '.advice.highest_slo_met == "99.5"' run $web "${brief[@]}" -v --export "table=$t/screen"
+    grep -q 'An SLO of 99.5% is met' "$t/screen"
+    answers 0 '.slo.verdict == "met"' run $web --slo 99.9 "${brief[@]}"
+}
+
 @test "failed requests that would break the SLO leave it undecided, and --measure settles it" {
     one_server
     for row in 4:auto 0:downtime 3:requests; do
