@@ -25,6 +25,7 @@ struct plot_members plot_members_of(const struct ha_closed_answer *a)
 {
     struct plot_members members = {.is_by_node = a->basis.is_by_node};
     const char *name = NULL;
+    bool is_unlucky = false;
 
     HA_FOR_ROWS(r, a) {
         const struct ha_member_places *places = &r->basis.places;
@@ -38,9 +39,10 @@ struct plot_members plot_members_of(const struct ha_closed_answer *a)
             name = name == NULL || strcmp(name, r->sizing.losses.program) == 0
                        ? r->sizing.losses.program
                        : "Quorum";
-            members.heading =
-                plot_words("%s members by %s", strlen(name) > 12 ? "Quorum" : name,
-                           members.is_by_node ? "node" : "zone");
+            is_unlucky |= places->is_unlucky;
+            members.heading = plot_words(
+                "%s members by %s%s", strlen(name) > 12 ? "Quorum" : name,
+                members.is_by_node ? "node" : "zone", is_unlucky ? ", if unlucky" : "");
         }
     }
     return members;

@@ -13,6 +13,7 @@ struct ha_member_places {
     uint32_t n; /* It is 0 if the drills have no placement to show. */
     uint32_t n_members[HA_MOST_PLACES];
     bool is_fatal[HA_MOST_PLACES]; /* The quorum is lost if this place fails. */
+    bool is_unlucky; /* A place is fatal here, but not in every placement. */
     /* By zone, if a node failure is not guaranteed: so many members of a fatal zone
      * share a node. Otherwise it is 0. */
     uint32_t n_on_one_node;

@@ -22,6 +22,7 @@ void ha_places_crowd(struct ha_member_places *places, uint32_t n_may_lose,
         places->n_members[0]++;
     }
     places->is_fatal[0] = true;
+    places->is_unlucky = true;
     while (is_by_node && places->n_members[places->n - 1] == 0) {
         places->n--;
     }
@@ -69,6 +70,8 @@ struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by
     if (n_placed != quorum.n_members || !shows_risk) {
         return none;
     }
+    places.is_unlucky = !is_by_node && shown->fatal_zones != 0 &&
+                        row->survival.n_exposed < row->survival.n_placements;
     /* All drills have passed, so the placement that fails is not among theirs. */
     if (is_by_node ? row->is_lucky : row->zone.is_lucky) {
         if (row->lucky_workload != quorum.program->workload->index || places.n < 2) {

@@ -54,6 +54,7 @@ title() {
     [ "$(places '3 replicas . fixes' | xargs)" = "place 1 place 1 place 1" ]
     [ "$(texts "$demo/summary.dat" | sed -n 's/^can lose //p' | xargs)" = "1 1 2" ]
     jq -e '[.advice.summary.rows[].quorum.may_lose] == [1, 1, 2]' "$demo.json"
+    texts "$demo/summary.dat" | xargs -d '\n' | grep 'members by zone, if unlucky'
 }
 
 @test "the slide of changes has each step of the screen, without its place, and the migration" {

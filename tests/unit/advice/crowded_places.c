@@ -25,6 +25,7 @@ Test(crowded_places, one_place_gets_one_member_more_than_the_quorum_may_lose)
             places.n_members[k] = (uint32_t)(rows[i].spread[k] - '0');
         }
         ha_places_crowd(&places, rows[i].n_may_lose, rows[i].is_by_node);
+        cr_expect(places.is_unlucky);
         for (uint32_t k = 0; k < places.n; k++) {
             found[k] = (char)('0' + places.n_members[k]);
             cr_expect_eq(places.is_fatal[k], k == 0);
