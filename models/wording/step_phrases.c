@@ -76,6 +76,7 @@ static const char *const purposes[HA_N_PURPOSES] = {
     [HA_TO_SERVE_ANYWHERE] = "so that any node can serve requests",
     [HA_TO_FINISH_ROLLOUTS] = "so that rollouts can finish",
     [HA_TO_KEEP_SPREAD] = "so that rollouts preserve the spread",
+    [HA_TO_ROLL_OUT_SAFELY] = "so that rollouts are safer",
     [HA_TO_FAIL_FEWER_REQUESTS] = "so that fewer requests fail",
     [HA_TO_RESTART_FROM_ZERO] = "so that it can restart from zero pods",
     [HA_TO_REACH_PODS] = "so that requests reach the pods",

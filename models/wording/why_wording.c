@@ -106,7 +106,7 @@ const char *ha_say_larger_is_worse(struct ha_voice *v,
         return SAY("%s.", text);
     }
     if (terms->reason == HA_ZONE_NOT_TOLERATED) {
-        return SAY("%s, which that size does not always tolerate.", text);
+        return SAY("%s, which can take that design down.", text);
     }
     return SAY("%s: %s", text, ha_failed_zone_phrase(terms->reason));
 }
