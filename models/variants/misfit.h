@@ -11,6 +11,9 @@ struct ha_misfit {
     uint32_t n_needed;   /* workers; 0: more of them do not help */
     const char *why;     /* "the pods need 7 nodes, and the cluster has 6" */
     const char *setting; /* for --set, with which it fits; or NULL */
+    /* The maxSkew that `request` sets, because the written one allows too few pods in a
+     * zone; or 0. */
+    uint32_t raised_skew;
 };
 
 /* Fills all but the name, for a target that was loaded with may_not_fit because it does

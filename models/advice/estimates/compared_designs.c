@@ -148,10 +148,14 @@ static void add_seeds(struct ha_estimates *e, const struct ha_comparison *c)
         ha_estimates_add_seed(e, d->written, has_titles ? d->title : NULL);
     }
     for (uint32_t i = 0; i < c->n_misfits; i++) {
-        struct ha_variant seed = ha_variant_of(&c->misfit[i].request);
+        const struct ha_misfit *m = &c->misfit[i];
+        struct ha_variant seed = ha_variant_of(&m->request);
 
         seed.n_given = c->n_common;
-        ha_estimates_add_seed(e, seed, c->misfit[i].title);
+        ha_estimates_add_seed(e, seed,
+                              m->raised_skew > 0
+                                  ? TEXT("%s (maxSkew %u)", m->title, m->raised_skew)
+                                  : m->title);
     }
     for (uint32_t i = 0; i < e->n_seeds; i++) {
         e->seed[i].title_parts = c->title_parts;

@@ -155,6 +155,13 @@ static void give_name(struct ha_estimates *e, struct ha_candidate *d,
 
 /* ---- proposing ---- */
 
+/* The seeds of the sizes that do not fit follow those of the compared designs. */
+static bool is_misfit(const struct ha_estimates *e, uint32_t seed)
+{
+    return e->comparison != NULL && seed >= e->n_compared &&
+           seed < e->n_compared + e->comparison->n_misfits;
+}
+
 static bool is_new(const struct ha_estimates *e, const struct ha_completion *c,
                    uint32_t seed)
 {
@@ -174,7 +181,8 @@ static bool is_new(const struct ha_estimates *e, const struct ha_completion *c,
     }
     return design->has_control_plane || c->changes_zones || c->outside != NULL ||
            c->manual != NULL ||
-           ((c->changes_nodes || takes_two_steps) && ha_workload_votes(design, varied));
+           ((c->changes_nodes || takes_two_steps || is_misfit(e, seed)) &&
+            ha_workload_votes(design, varied));
 }
 
 /* Is the question only what a setting does, at one size and without a requirement? */

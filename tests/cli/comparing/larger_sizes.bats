@@ -53,6 +53,15 @@ finds() {
     says 'allows only 2 per zone; raise its maxSkew'
 }
 
+# Seven members in three zones stand as 3, 2 and 2.
+@test "a size that exceeds the limit per zone gets a row with a higher one" {
+    local spread='StatefulSet/etcd.spec.template.spec.topologySpreadConstraints[0]'
+
+    nines compare configs/applications/etcd.yaml --set "$spread.maxSkew=2" --set "$spread.minDomains=5" \
+        --replicas 3,7 --precision 30% -o json
+    jq -e '.advice.summary.rows[-1] | .design == "7 replicas (maxSkew 3)" and .survives == "zone"' <<<"$out"
+}
+
 @test "five members get the fix, and are then no worse than three" {
     nines compare $guide --replicas 3,5 --failure-rate 10x -o json
     jq -e '.advice.summary.rows[-2:] | map(.fixes | index("failed-zone-counts") != null) == [false, true] and
@@ -68,6 +77,12 @@ finds() {
 @test "a larger size with more downtime is named with its cause" {
     nines compare --control-plane kubeadm --replicas 3,4 --inject node --mtbf 30d --mttr 4h
     says 'With 4 nodes, downtime is higher than with 3 nodes, mostly from node crashes.'
+}
+
+@test "two members are not said to tolerate some zone outages" {
+    sed 's/replicas: 3/replicas: 2/; s/,etcd-2=.*//' configs/applications/etcd.yaml >"$BATS_TEST_TMPDIR/two.yaml"
+    nines compare "$BATS_TEST_TMPDIR/two.yaml" --replicas 1,2 --no-fixes
+    says 'from zone outages, which can take that design down.'
 }
 
 # The default disks of AKS are zone-redundant, so they let a member move to another zone.
