@@ -128,6 +128,34 @@ bool ha_estimates_share(struct ha_estimates *asked, const struct ha_path *path)
     return asked->paid.n > n_before;
 }
 
+static void clear_fix(struct ha_estimates *asked, const struct ha_path *tried,
+                      const char *id)
+{
+    if (ha_path_is_harmful(tried, id) && !ha_words_have(asked->cleared, id)) {
+        ha_words_add(&asked->cleared, asked->arena, id);
+    }
+}
+
+bool ha_estimates_clear_fixes(struct ha_estimates *asked, const struct ha_path *tried,
+                              const struct ha_path *walked)
+{
+    const uint32_t n_before = asked->cleared.n;
+
+    for (const struct ha_step *s = walked->first; s != NULL; s = s->next) {
+        if (!ha_step_is_advised(s)) {
+            continue;
+        }
+        clear_fix(asked, tried, s->id);
+        for (uint32_t i = 0; i < s->n_parts; i++) {
+            clear_fix(asked, tried, s->part[i]->id);
+        }
+        for (uint32_t i = 0; i < s->with.n; i++) {
+            clear_fix(asked, tried, s->with.word[i]);
+        }
+    }
+    return asked->cleared.n > n_before;
+}
+
 bool ha_estimates_share_nodes(struct ha_estimates *asked,
                               const struct ha_estimates *walked, uint32_t winner)
 {

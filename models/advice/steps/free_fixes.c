@@ -57,10 +57,11 @@ static struct ha_step *list_fixes(struct ha_path *p, struct ha_waypoint *at,
 
     for (struct ha_step **link = &first; *link != NULL;) {
         const struct ha_step *fix = *link;
+        const bool is_harmful =
+            ha_path_is_harmful(p, fix->id) && !ha_words_have(p->cleared, fix->id);
 
         if (!fix->is_setting || fix->own_words.n == 0 || ha_step_is_locked(p, fix) ||
-            ha_words_have(*done, fix->id) ||
-            (is_picky && ha_path_is_harmful(p, fix->id))) {
+            ha_words_have(*done, fix->id) || (is_picky && is_harmful)) {
             *link = fix->next;
         } else {
             ha_words_add(done, &p->all->arena, fix->id);

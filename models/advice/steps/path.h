@@ -73,6 +73,8 @@ struct ha_path {
     /* If no step is simulated, ha_decide lists the rules and the settings of the free
      * fixes here. */
     struct ha_words untried_rules, untried_settings;
+    /* The ids of fixes that a design gets, although they do harm at `start`. */
+    struct ha_words cleared;
 
     /* The remaining fields are private. */
     struct ha_step *open; /* The steps that are offered, but not taken yet. */

@@ -74,6 +74,16 @@ slide_says() {
     is '.advice.summary.rows[-1].quorum.losses_per_year.estimate < 0.01'
 }
 
+@test "a probe that harms two members is not withheld from five" {
+    sed '/Probe/d; s/replicas: 3/replicas: 2/; s/,etcd-2=.*//' tests/data/comparisons/etcd.yaml >"$t/etcd.yaml"
+    echo '---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: etcd},
+    spec: {maxUnavailable: 1, selector: {matchLabels: {app: etcd}}}}' >>"$t/etcd.yaml"
+    ask compare "$t/etcd.yaml" --nodes 2 --node-type e2-standard-4 --zones 1 --replicas 3,5 "${rough[@]}"
+    is '[.advice.summary.rows[] | select(.fixes | index("no-readiness-probe")).quorum.members] == [3, 5]'
+    says 'so that rollouts are safer'
+}
+
 @test "another store has as many members as today's" {
     ask compare "$t/embedded.yaml" --vary store=etcd.embedded,etcd.deploy "${short[@]}"
     is '.advice.summary.rows[-1] | .proposed and .quorum.members == 3 and .survives == "zone"'
