@@ -243,13 +243,15 @@ const char *ha_say_nodes_run_out(struct ha_voice *v, const struct ha_shortage_te
 const char *ha_say_nodes_fragmented(struct ha_voice *v,
                                     const struct ha_shortage_terms *t)
 {
-    /* The larger failure that sets the count may well fill the nodes. */
     const char *state =
-        t->time == HA_LACKS_ALREADY
-            ? SAY("already %s headroom, because", agreeing(t, "lacks", "lack"))
-            : SAY("%s %snot full, but", agreeing(t, "is", "are"),
-                  lacking_times[t->time]);
+        SAY("%s %snot full, but", agreeing(t, "is", "are"), lacking_times[t->time]);
 
+    if (t->failure.reserve == HA_RESERVE_FIT) {
+        state = "cannot fit all pods even without a failure, because";
+    } else if (t->time == HA_LACKS_ALREADY) {
+        /* The larger failure that sets the count may well fill the nodes. */
+        state = SAY("already %s headroom, because", agreeing(t, "lacks", "lack"));
+    }
     return reason(v, SAY("%s%s %s %s %s%s", ha_with_load_words(v->arena, t->load),
                          who_lacks(v, t), state, agreeing(t, "its", "their"),
                          ha_no_gap_words(v->arena, t->workload, t->failure),

@@ -235,3 +235,12 @@ EOF
     answers 0 '[.decision.node_sets[:2][] | [.role, .fullness]] == [["too_few", "150% CPU"], ["today", "75% CPU"]]' \
         fleet "$dump" --survive node --pods job2000:cpu=1
 }
+
+@test "pods that stay pending without a failure are not called a lack of headroom" {
+    # Each node has 4.7 free CPUs, so it takes one of these pods.
+    pods=(fleet --node-type m6i.2xlarge --nodes 6 --usage 40% --pods)
+    nines "${pods[@]}" build:replicas=8,cpu=3,memory=6Gi
+    says "your 6 nodes cannot fit all pods even without a failure"
+    nines "${pods[@]}" build:replicas=6,cpu=3,memory=6Gi
+    says "your 6 nodes already lack headroom"
+}
