@@ -97,7 +97,7 @@ static void put_key(const struct plot_designs *d, struct plot_chart *chart)
                             ha_about(causes->cause[k].down_s, 2).s)
                      .s);
     }
-    plot_key(chart, CHART_BAD, "Depends on the design");
+    plot_key(chart, CHART_BAD, "Avoidable with another design");
 }
 
 /* Returns "55 min, with 6.7 min mostly from zone outages", or only the total. */

@@ -94,7 +94,7 @@ const char *ha_say_most_is_common(struct ha_voice *v, const struct ha_no_terms *
 
 const char *ha_say_depends_on_design(struct ha_voice *v, const double *down_s)
 {
-    return SAY("As much as %s of downtime per year depends on the design",
+    return SAY("As much as %s of downtime per year is avoidable with another design",
                ha_about(*down_s, 2).s);
 }
 

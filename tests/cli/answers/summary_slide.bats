@@ -33,7 +33,8 @@ title() {
     texts "$demo/summary.dat" | grep '^No compared design meets the SLO of 99.99%. The SLO must hold in 95% of years'
 }
 
-@test "bars have one scale, and their orange part is what depends on the design" {
+@test "bars have one scale, and their orange part is what another design could avoid" {
+    texts "$demo/summary.dat" | grep -x 'Avoidable with another design'
     ratio=$(jq '.advice | .start.downtime_min_per_year.estimate /
         .downtime_min_per_year.estimate' "$demo.json")
     awk -v ratio="$ratio" '$6 == "downtime" { px[++rows] = $3 }

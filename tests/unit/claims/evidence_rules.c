@@ -160,8 +160,9 @@ Test(evidence_rules, bars_are_split_only_if_their_own_parts_show_a_difference)
                      cases[i].first_min == cases[i].second_min, "case %zu", i);
     }
     set_rows(400, 280);
-    cr_expect_str_eq(title_of(ha_split_slide(&w.arena, &w.a)),
-                     "As much as 6 h of downtime per year depends on the design");
+    cr_expect_str_eq(
+        title_of(ha_split_slide(&w.arena, &w.a)),
+        "As much as 6 h of downtime per year is avoidable with another design");
     w.a.common.down_s = 0;
     cr_expect_not(ha_splits_downtime(&w.a));
 }
