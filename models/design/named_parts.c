@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "models/design/catalog.h"
 #include "models/design/failure_terms.h"
 #include "models/text/short_list.h"
 
@@ -86,6 +87,25 @@ uint32_t ha_count_own_mtbfs(const struct ha_design *design, enum ha_failure_kind
         n += part->kind == kind && part->mtbf_s > 0 && ha_design_has_part(design, part);
     }
     return n;
+}
+
+double ha_down_frac_without_mtbf(const struct ha_design *design, enum ha_param rate)
+{
+    const enum ha_failure_kind kind = ha_failure_kind_of(rate);
+    double frac = 0;
+
+    for (uint32_t i = 0; i < count_parts(design, kind); i++) {
+        const struct ha_named_part *part =
+            ha_named_part(&design->catalog.terms, kind, name_at(design, kind, i));
+        const struct ha_catalog *c = part != NULL ? part->catalog : &design->catalog;
+        const bool has_mtbf = part != NULL && part->mtbf_s > 0;
+        struct sim_dist repair;
+
+        if (!has_mtbf && ha_catalog_duration(c, ha_param_duration_of(rate), &repair)) {
+            frac += ha_catalog_rate_per_year(c, rate) * repair.mean_s / SIM_YEAR_S;
+        }
+    }
+    return frac;
 }
 
 /* ---- unknown names ---- */

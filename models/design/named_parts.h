@@ -25,6 +25,10 @@ const struct ha_catalog *ha_zone_catalog(const struct ha_design *design, uint32_
 /* Counts the design's zones, or nodes, that have an MTBF of their own. */
 uint32_t ha_count_own_mtbfs(const struct ha_design *design, enum ha_failure_kind kind);
 
+/* Sums the shares of time for which the zones, or nodes, without an MTBF of their own
+ * are down from the failure that has this rate. */
+double ha_down_frac_without_mtbf(const struct ha_design *design, enum ha_param rate);
+
 bool ha_design_has_part(const struct ha_design *design,
                         const struct ha_named_part *part);
 

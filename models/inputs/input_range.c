@@ -33,7 +33,7 @@
 #include "sim/check.h"
 
 #define N_POINTS   2048
-#define MOST_TERMS (SIM_MAX_CAUSES + 4)
+#define MOST_TERMS (SIM_MAX_CAUSES + 6)
 #define END_Z      1.6448536269514722 /* normal quantile of 95 % */
 /* Entries that move the downtime by a smaller share are not varied together with the
  * others. They would not change two digits of the range. */
@@ -85,15 +85,21 @@ static double spread_share(const struct ha_design *design)
     return spread > 0 && design->host.regions == NULL ? spread / (own + spread) : 0;
 }
 
-/* A typed MTBF has no range. If only some zones or nodes have one, nobody knows their
- * share of the downtime, so the range of the others stands for all. */
-static bool has_typed_rates(const struct ha_design *design, enum ha_fm fm)
+/* Returns the downtime from zones or nodes with a typed MTBF, which has no range. The
+ * simulation does not say which of them caused an outage. But the others can hardly
+ * cause more downtime than they have themselves, so the rest is from the typed ones. */
+static double typed_part_s(const struct law *law, const struct ha_design *design,
+                           enum ha_fm fm, double part_s)
 {
-    if (fm == HA_FM_ZONE_MAJOR) {
-        return ha_count_own_mtbfs(design, HA_FAILURE_ZONE) == design->host.n_zones;
+    const enum ha_failure_kind kind =
+        fm == HA_FM_ZONE_MAJOR ? HA_FAILURE_ZONE : HA_FAILURE_NODE;
+    const bool takes_mtbf = fm == HA_FM_ZONE_MAJOR || fm == HA_FM_HOST_FAIL;
+
+    if (!takes_mtbf || ha_count_own_mtbfs(design, kind) == 0) {
+        return 0;
     }
-    return fm == HA_FM_HOST_FAIL &&
-           ha_count_own_mtbfs(design, HA_FAILURE_NODE) == design->host.n_nodes;
+    return fdim(part_s,
+                law->year_s * ha_down_frac_without_mtbf(design, ha_fm_row[fm].rate));
 }
 
 static void add_mode(struct law *law, const struct ha_design *design, enum ha_fm fm,
@@ -103,9 +109,10 @@ static void add_mode(struct law *law, const struct ha_design *design, enum ha_fm
     const enum ha_param duration =
         row->cls == SIM_FAILURE ? row->duration : HA_N_PARAMS;
     const double spread = fm == HA_FM_REGION_DATAPLANE ? spread_share(design) : 0;
-    const enum ha_param rate = has_typed_rates(design, fm) ? HA_N_PARAMS : row->rate;
+    const double typed_s = typed_part_s(law, design, fm, part_s);
 
-    add_term(law, part_s * (1 - spread), rate, duration, HA_N_PARAMS);
+    add_term(law, typed_s, duration, HA_N_PARAMS, HA_N_PARAMS);
+    add_term(law, part_s * (1 - spread) - typed_s, row->rate, duration, HA_N_PARAMS);
     add_term(law, part_s * spread, HA_PARAM_ZONE_MAJOR_RATE,
              HA_PARAM_ZONE_ESCALATE_PROB, duration);
 }

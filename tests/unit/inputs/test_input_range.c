@@ -84,6 +84,43 @@ Test(input_range, of_one_rate_it_is_that_of_its_cause)
     cr_assert_float_eq(range.downtime_s.high, 220, 2);
 }
 
+/* Zone outages take 60 s. Each zone without an MTBF is down for 2 x 5 s, and only that
+ * time can become half as long, or three times as long. */
+Test(input_range, a_typed_mtbf_keeps_its_downtime_out_of_the_range)
+{
+    static const struct {
+        uint32_t n_typed;
+        double down_s, uncertain_s;
+    } cases[] = {{0, 5, 60}, {1, 5, 20}, {2, 5, 10}, {3, 5, 0}, {1, 50, 60}};
+    struct made m;
+    struct ha_design *design = &m.target.design;
+    struct ha_zone zone[] = {{.name = "a"}, {.name = "b"}, {.name = "c"}};
+    struct ha_named_part part[3];
+    struct ha_input_range range;
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+        const double down_h = cases[i].down_s / YEAR_S * SIM_YEAR_S / 3600;
+
+        make(&m);
+        m.of.cause[0].cause = HA_FM_ZONE_MAJOR;
+        design->catalog.value[HA_PARAM_ZONE_MAJOR_RATE] =
+            (struct ha_param_value){.is_set = true, .lo = 1, .mid = 2, .hi = 6};
+        design->catalog.value[HA_PARAM_ZONE_MAJOR_DURATION] = (struct ha_param_value){
+            .is_set = true, .lo = down_h, .mid = down_h, .hi = down_h};
+        for (uint32_t z = 0; z < 3; z++) {
+            part[z] = (struct ha_named_part){
+                .kind = HA_FAILURE_ZONE, .name = zone[z].name, .mtbf_s = 1};
+        }
+        design->host.zone = zone;
+        design->host.n_zones = 3;
+        design->catalog.terms.part = part;
+        design->catalog.terms.n_parts = cases[i].n_typed;
+        ha_input_range(&m.of.finding, &range);
+        cr_expect_float_eq(range.input[0].at_high_s - range.input[0].at_low_s,
+                           2.5 * cases[i].uncertain_s, 1e-6, "case %zu", i);
+    }
+}
+
 /* The product of two lognormal numbers is lognormal, and its variance is the sum. */
 Test(input_range, rate_and_duration_multiply)
 {
