@@ -100,6 +100,41 @@ static bool leave_kind(struct ha_claims *list, enum ha_claim_kind kind)
     return false;
 }
 
+static bool warns_of_lost_data(const struct ha_claim *c)
+{
+    if (c->kind != HA_CLAIM_input_has_warning || c->place != HA_LABEL_WARNING) {
+        return false;
+    }
+    const struct ha_warned_terms *terms = c->terms;
+    const struct ha_row_warnings *all = &c->row->warnings;
+
+    for (uint32_t i = 0; i < all->n_inputs; i++) {
+        if (all->input[i].id == terms->id) {
+            return all->input[i].is_about_data;
+        }
+    }
+    return false;
+}
+
+/* The first warning of lost data is enough to raise the question. A gate keeps all of
+ * them, because each of its rows is judged. */
+static bool leave_repeated_warning(struct ha_claims *list)
+{
+    bool is_said = false;
+
+    if (list->answer->question.occasion == HA_FOR_GATE) {
+        return false;
+    }
+    for (struct ha_claim *c = list->claim; c < list->claim + list->n; c++) {
+        if (is_said && warns_of_lost_data(c)) {
+            c->place = HA_IN_DETAILS;
+            return true;
+        }
+        is_said = is_said || warns_of_lost_data(c);
+    }
+    return false;
+}
+
 bool ha_leave_to_details(struct ha_claims *list, uint32_t n_lines)
 {
     if (n_lines > HA_USUAL_LINES && fix_shortens_timer(&list->answer->way) &&
@@ -112,5 +147,5 @@ bool ha_leave_to_details(struct ha_claims *list, uint32_t n_lines)
             return true;
         }
     }
-    return false;
+    return n_lines > HA_MOST_LINES && leave_repeated_warning(list);
 }

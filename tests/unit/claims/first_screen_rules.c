@@ -148,3 +148,32 @@ Test(first_screen_rules, only_explanations_leave_a_long_screen)
     KEPT(16, "sizes_tolerate timer_is_shorter load_may_not_fit", 0);
     KEPT(17, "timer_is_shorter load_may_not_fit", 0);
 }
+
+/* Returns a bit for each of three warnings that stays. The last two are on data. */
+static unsigned kept_warnings(uint32_t n_lines)
+{
+    static const struct ha_reader_warning input[] = {
+        {.id = 0}, {.id = 1, .is_about_data = true}, {.id = 2, .is_about_data = true}};
+    const struct ha_answer_row row = {.warnings = {.n_inputs = 3, .input = input}};
+    struct ha_claims list = {.arena = &w.arena, .answer = &w.a};
+    unsigned bits = 0;
+
+    for (uint32_t i = 0; i < 3; i++) {
+        ha_claim_input_has_warning(&list, &row, (struct ha_warned_terms){.id = i});
+    }
+    while (ha_leave_to_details(&list, n_lines)) {
+    }
+    for (uint32_t i = 0; i < 3; i++) {
+        bits |= list.claim[i].place != HA_IN_DETAILS ? 1U << i : 0;
+    }
+    return bits;
+}
+
+Test(first_screen_rules, a_long_screen_warns_of_lost_data_once)
+{
+    AFTER(0);
+    cr_expect_eq(kept_warnings(16), 7);
+    cr_expect_eq(kept_warnings(17), 3);
+    AFTER(w.a.question.occasion = HA_FOR_GATE);
+    cr_expect_eq(kept_warnings(17), 7);
+}
