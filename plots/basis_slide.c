@@ -23,33 +23,76 @@ static const char *said(struct sim_arena *arena, const struct ha_closed_answer *
     return a != NULL ? ha_say_chosen(arena, a, rule, HA_PLAIN) : NULL;
 }
 
-/* The lines break only between arguments, and end with a backslash, so that they can be
- * pasted into a shell. The last line has the version, and says if anything is cut. */
-static struct plot_lines command_lines(struct plot_command command, uint64_t seed)
+static bool fits(const char *line, const char *more)
 {
     const struct plot_font font = {.size = 18};
-    struct plot_lines lines = {.line = {{"nines"}}};
-    struct ha_name *line = lines.line;
+
+    return plot_text_px(line, font) + plot_text_px(more, font) < COMMAND_PX;
+}
+
+static void append(struct plot_lines *lines, const char *text)
+{
+    lines->line[lines->n - 1] = plot_words("%s%s", lines->line[lines->n - 1].s, text);
+}
+
+/* Returns false if only the line for the version is left. */
+static bool break_line(struct plot_lines *lines, const char *end, const char *start)
+{
+    if (lines->n + 1 == PLOT_MOST_LINES) {
+        return false;
+    }
+    append(lines, end);
+    lines->line[lines->n++] = plot_words("%s", start);
+    return true;
+}
+
+/* An argument that is wider than a line goes on in the next. A shell joins lines only
+ * outside quotes, and a blank at the start of a line is lost in copying. */
+static bool add_argument(struct plot_lines *lines, const char *word)
+{
+    bool is_quoted = false;
+    bool is_escaped = false;
+    uint32_t code;
+
+    if (fits(lines->line[lines->n - 1].s, word)) {
+        append(lines, plot_words(" %s", word).s);
+        return true;
+    }
+    if (!break_line(lines, " \\", "")) {
+        return false;
+    }
+    while (*word != '\0') {
+        const size_t n = ha_char_read(word, &code);
+        const struct ha_name letter = plot_words("%.*s", (int)n, word);
+        const bool breaks =
+            !is_escaped && code != ' ' && !fits(lines->line[lines->n - 1].s, letter.s);
+
+        if (breaks &&
+            !break_line(lines, is_quoted ? "'\\" : "\\", is_quoted ? "'" : "")) {
+            return false;
+        }
+        append(lines, letter.s);
+        is_quoted ^= code == '\'' && !is_escaped;
+        is_escaped = code == '\\' && !is_quoted;
+        word += n;
+    }
+    return true;
+}
+
+/* The lines end with a backslash, so that they can be pasted into a shell. The last
+ * line has the version, and says if the slide has no room for the whole command. */
+static struct plot_lines command_lines(struct plot_command command, uint64_t seed)
+{
+    struct plot_lines lines = {.n = 1, .line = {{"nines"}}};
     bool is_cut = false;
 
-    for (uint32_t i = 0; i < command.n; i++) {
-        const double px = plot_text_px(command.word[i], font);
-
-        if (plot_text_px(line->s, font) + px < COMMAND_PX) {
-            *line = plot_words("%s %s", line->s, command.word[i]);
-        } else if (line < &lines.line[PLOT_MOST_LINES - 2]) {
-            *line = plot_words("%s \\", line->s);
-            *++line = plot_wrap(command.word[i], font, COMMAND_PX, 1).line[0];
-            is_cut |= px > COMMAND_PX;
-        } else {
-            *line = plot_words("%s …", line->s);
-            is_cut = true;
-            break;
-        }
+    for (uint32_t i = 0; i < command.n && !is_cut; i++) {
+        is_cut = !add_argument(&lines, command.word[i]);
     }
-    *++line = plot_words("(nines %s, seed %" PRIu64 "%s)", HA_VERSION, seed,
-                         is_cut ? "; the command is truncated" : "");
-    lines.n = (uint32_t)(line + 1 - lines.line);
+    append(&lines, is_cut ? " …" : "");
+    lines.line[lines.n++] =
+        plot_words("(nines %s, seed %" PRIu64 "%s)", HA_VERSION, seed,
+                   is_cut ? "; the command is truncated" : "");
     return lines;
 }
 

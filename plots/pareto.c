@@ -17,6 +17,7 @@
 #define LEAST_USD    0.005
 #define RADIUS_PX    7 /* of a dot */
 #define MOST_NAME_PX 330
+#define NAME_LINES   3  /* at most */
 #define MOST_STEPS   20 /* lines above or below a dot */
 #define TIC_PX       84
 #define PAGE_PX      220 /* height of the area in a page */
@@ -132,6 +133,11 @@ static void put_key(const struct plot_designs *d, const struct picture *p,
 
 /* ---- names ---- */
 
+static double half_height_px(const struct dot *dot)
+{
+    return dot->name.n * CHART_LINE_PX / 2.0;
+}
+
 /* Does the way from a dot to the height y cross the name of another dot? */
 static bool crosses(const struct dot *dot, double y, double left, double right,
                     double name_y)
@@ -143,16 +149,17 @@ static bool crosses(const struct dot *dot, double y, double left, double right,
 static bool is_free(const struct picture *p, const struct plot_chart *chart,
                     const struct dot *dot, double left, double right, double y)
 {
-    const double half_px = CHART_LINE_PX / 2.0;
+    const double half_px = half_height_px(dot);
     const struct dot *front = NULL; /* the line leaves it to the right */
-    bool is_clear = left > chart->left && right < chart->width - 4 && y > chart->top &&
+    bool is_clear = left > chart->left && right < chart->width - 4 &&
+                    y - half_px > chart->top - CHART_LINE_PX / 2.0 &&
                     y + half_px < chart->bottom;
 
     for (const struct dot *o = p->dot; o < p->dot + p->n; o++) {
         is_clear &= y + half_px <= o->top || y - half_px >= o->bottom ||
                     o->x <= left - RADIUS_PX || o->x >= right + RADIUS_PX;
-        is_clear &= fabs(o->name_y - y) >= CHART_LINE_PX || o->name_right + 8 <= left ||
-                    o->name_left - 8 >= right;
+        is_clear &= fabs(o->name_y - y) >= half_px + half_height_px(o) ||
+                    o->name_right + 8 <= left || o->name_left - 8 >= right;
         if (o->name_y > 0) {
             is_clear &= !crosses(dot, y, o->name_left, o->name_right, o->name_y) &&
                         !crosses(o, o->name_y, left, right, y);
@@ -249,7 +256,8 @@ static void place_names(const struct plot_designs *d, struct picture *p,
         dot->y = height_of(p, chart, dot->level.value_s);
         dot->top = fmin(height_of(p, chart, dot->level.high_s), dot->y - RADIUS_PX);
         dot->bottom = fmax(height_of(p, chart, dot->level.low_s), dot->y + RADIUS_PX);
-        dot->name = plot_wrap(plot_tagged_name(&row).s, font_of(d, dot), most_px, 1);
+        dot->name = plot_wrap(plot_tagged_name(&row).s, font_of(d, dot), most_px,
+                              NAME_LINES);
         advised = dot->row == d->answer->recommended ? i : advised;
     }
     const struct picture unnamed = *p;
@@ -296,14 +304,16 @@ static void put_data(const struct plot_designs *d, const struct picture *p,
                 color_of(d, dot), dot->is_front);
         plot_row_fields(d, dot->row, chart->dat);
         fputc('\n', chart->dat);
-        if (dot->name_y > 0 && fabs(dot->name_y - dot->y) > CHART_LINE_PX / 2.0) {
+        if (dot->name_y > 0 && fabs(dot->name_y - dot->y) > half_height_px(dot)) {
+            const double edge_px = half_height_px(dot) - CHART_LINE_PX / 2.0 + 6;
+
             fprintf(chart->gp,
                     "set arrow from screen %.4f, %.4f to screen %.4f, %.4f nohead back "
                     "linewidth 0.7 linecolor rgb '#8B949E'\n",
                     dot->x / chart->width, 1 - dot->y / chart->height,
                     fmin(fmax(dot->x, dot->name_left - 2), dot->name_right + 2) /
                         chart->width,
-                    1 - (dot->name_y + (dot->name_y > dot->y ? -6 : 6)) /
+                    1 - (dot->name_y + (dot->name_y > dot->y ? -edge_px : edge_px)) /
                             chart->height);
         }
     }

@@ -2,6 +2,7 @@
 #include "cli/console/command_line.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -10,6 +11,7 @@
 #include "models/text/shipped.h"
 #include "models/text/shown_values.h"
 #include "models/text/source_line.h"
+#include "sim/check.h"
 
 /* These flags say only where and how an answer is written. */
 #define NO_RESULT                                                                      \
@@ -125,8 +127,18 @@ static const char *argument_words(struct sim_arena *arena, uint32_t i)
     if (value == NULL) {
         return flag;
     }
-    return sim_arena_printf(arena, "%s%s%s", flag, *flag != '\0' ? " " : "",
-                            ha_shell_word(cli_shown_argument(arena, flag, value)).s);
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = open_memstream(&text, &length);
+
+    SIM_CHECK(out != NULL);
+    fprintf(out, "%s%s", flag, *flag != '\0' ? " " : "");
+    cli_put_word(out, cli_shown_argument(arena, flag, value));
+    fclose(out);
+    const char *words = sim_arena_strdup(arena, text);
+
+    free(text);
+    return words;
 }
 
 const char *cli_other_arguments(struct sim_arena *arena, const char *flags,

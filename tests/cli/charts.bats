@@ -221,3 +221,13 @@ ET.parse(sys.argv[1])' "$BATS_TEST_TMPDIR/odd/downtime.svg"
     grep -F 'Zone outages' "$BATS_TEST_TMPDIR/c/causes.svg"
     refute grep -iF 'all others' "$BATS_TEST_TMPDIR/c/causes.svg"
 }
+
+@test "a long name in the chart of costs wraps, and loses no word" {
+    t=$BATS_TEST_TMPDIR
+    nines compare configs/designs/guide-corrected.yaml --vary store=etcd.embedded,etcd.deploy \
+        --vary controlPlane.statefulSet.highAvailability.leaseDuration=60,50 \
+        --years 2 --method biased --charts "$t"
+    refute grep -F '…' "$t/pareto.svg"
+    grep -F 'recommended)' "$t/pareto.svg"
+    /usr/bin/python3 tests/cli/chart_texts.py "$t/pareto.pdf"
+}

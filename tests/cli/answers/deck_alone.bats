@@ -53,13 +53,16 @@ slide() {
     grep -qF 'cpu=7.5,memory=20Gi' "$t/r.html"
 }
 
-@test "a command with a long argument, or with too many, is marked as cut" {
+@test "a long argument can be pasted from the slide, and too many are marked as cut" {
     local long many=()
 
-    long=$(printf 'name-%.0s' {1..30}).yaml
-    cp configs/hosts/three-zones.yaml "$t/$long"
-    nines fleet "$t/$long" --usage 30% --charts "$t"
-    slide slides | grep '….* the command is truncated)'
+    for long in "$(printf 'name-%.0s' {1..44})" "$(printf "it's-%.0s" {1..30})"; do
+        cp configs/hosts/three-zones.yaml "$t/$long.yaml"
+        nines fleet "$t/$long.yaml" --usage 30% --charts "$t"
+        pasted=$(pdftotext -raw "$t/basis.pdf" - |
+            sed -n '/^(nines /q; /^To reproduce/,$ { s/^To reproduce *//; s/^nines /echo /; p; }')
+        [ "$(sh -c "$pasted")" = "fleet $t/$long.yaml --usage 30%" ]
+    done
     for margin in {1..40}; do
         many+=(--set "host.margin=$margin%")
     done
