@@ -43,8 +43,10 @@ static bool is_unaffected(const struct ha_kube_plan *kube, uint32_t own)
     for (uint32_t w = 0; w < kube->n_workloads; w++) {
         is &= !kube->workload[w].is_locked;
     }
-    return is && rules[own].are_simple && rules[own].most_on_node == 1 &&
-           rules[own].most_in_zone < kube->workload[own].replicas;
+    const bool spans_zones = rules[own].has_zone_limit ||
+                             rules[own].most_in_zone < kube->workload[own].replicas;
+
+    return is && rules[own].are_simple && rules[own].most_on_node == 1 && spans_zones;
 }
 
 struct alone {

@@ -80,7 +80,10 @@ struct ha_own_rules ha_own_rules_of(const struct ha_sched *sched, uint32_t n_nod
     const bool is_free = shape->affinity.n == 0 &&
                          shape->port_counter == HA_SCHED_NONE &&
                          shape->disk_counter == HA_SCHED_NONE;
-    struct ha_own_rules rules = {is_free, is_free, w.replicas, w.replicas};
+    struct ha_own_rules rules = {.are_own = is_free,
+                                 .are_simple = is_free,
+                                 .most_on_node = w.replicas,
+                                 .most_in_zone = w.replicas};
 
     note_terms(&rules, sched, &shape->anti, w);
     note_terms(&rules, sched, &shape->existing, w);
@@ -94,8 +97,13 @@ struct ha_own_rules ha_own_rules_of(const struct ha_sched *sched, uint32_t n_nod
         }
         note_rule(&rules, counts_own(sched, spread->counter, w), spread->key,
                   sched->zone_key);
-        if (n_zones > 1 && skew < w.replicas && !spread->honors_taints &&
-            shape->fits == NULL && shape->n_hard == 1) {
+        if (n_zones <= 1 || skew >= w.replicas || shape->fits != NULL ||
+            shape->n_hard > 1) {
+            continue;
+        }
+        rules.has_zone_limit =
+            (uint32_t)spread->min_domains > sched->key[sched->zone_key].n_values;
+        if (!spread->honors_taints) {
             rules.most_in_zone = skew + (w.replicas + w.n_surge - skew) / n_zones;
         }
     }

@@ -10,6 +10,8 @@
 #define CORRECTED "configs/designs/guide-corrected.yaml"
 #define PDB       "tests/data/plain/etcd-pdb.yaml"
 #define ETCD      "controlPlane.backingStore.etcd.deploy.statefulSet.scheduling."
+#define SPREAD    ETCD "topologySpreadConstraints[0]."
+#define HONOR     SPREAD "nodeTaintsPolicy=Honor,"
 
 static struct ha_target target; /* large */
 static const struct ha_finding finding = {.target = &target};
@@ -49,6 +51,13 @@ Test(quorum_alone, only_if_the_other_pods_have_no_bearing)
         is_alone(CORRECTED, PDB, "policies.resourceQuota.quota.count/pods=9"));
     cr_expect_not(is_alone("configs/designs/embedded-etcd.yaml", NULL, NULL));
     cr_expect_not(is_alone("configs/designs/kubeadm-3-nodes-3-zones.yaml", NULL, NULL));
+}
+
+/* The host has three zones. With Honor alone, members may crowd into two of them. */
+Test(quorum_alone, a_limit_for_each_zone_spreads_the_members)
+{
+    cr_expect(is_alone(CORRECTED, PDB, HONOR SPREAD "minDomains=4"));
+    cr_expect_not(is_alone(CORRECTED, PDB, HONOR SPREAD "minDomains=3"));
 }
 
 /* Plain histories of the whole design have 133 losses in 30,000 years
