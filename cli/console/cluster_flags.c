@@ -111,10 +111,16 @@ static void check_load(struct sim_arena *arena, struct cli_cluster *c,
     }
 }
 
+/* An instance type is an example only for the catalogue of its cloud. */
+static const char *example_type(const char *catalog)
+{
+    return catalog == NULL || strcmp(catalog, "aws") == 0 ? "m6i.2xlarge" : "8x32Gi";
+}
+
 /* Makes all flags valid, and reports the first that was not. Beside a file of nodes,
  * each flag stands alone; otherwise they must describe a whole cluster. */
-static void check_flags(struct sim_arena *arena, struct cli_cluster *c, bool is_whole,
-                        struct sim_err *err)
+static void check_flags(struct sim_arena *arena, struct cli_cluster *c,
+                        const char *catalog, bool is_whole, struct sim_err *err)
 {
     const uint32_t most_nodes =
         cli_plane_has_machines(c) ? MOST_MACHINES : HA_MOST_NODES;
@@ -131,7 +137,7 @@ static void check_flags(struct sim_arena *arena, struct cli_cluster *c, bool is_
                         : is_whole && !(c->is_new && c->other_types != NULL)) {
         correct(&c->type, "--node-type",
                 "a known instance type or a size such as 8x32Gi or 8x32Gi=0.38/h",
-                c->type != NULL ? "8x32Gi" : "m6i.2xlarge", err);
+                c->type != NULL ? "8x32Gi" : example_type(catalog), err);
     }
     /* A control plane may grow into zones that it does not use today. */
     const uint32_t n_nodes =
@@ -263,8 +269,8 @@ static int settle_requests(struct sim_arena *arena, struct cli_cluster *c,
     while (rc != 0 && rest != NULL) {
         c->type = strsep(&rest, ",");
         err = (struct sim_err){0};
-        check_flags(arena, c, true,
-                    &err); /* A wrong type of --node-sizes is reported later. */
+        /* A wrong type of --node-sizes is reported later. */
+        check_flags(arena, c, catalog, true, &err);
         rc = try_host(arena, c, catalog, &err);
     }
     ha_fault_listen(listener);
@@ -405,7 +411,7 @@ static void give_real_size(struct cli_input *input, const struct cli_list *files
     if (c->type == NULL || !is_alone || cli_file_of_nodes(files) == NULL) {
         return;
     }
-    check_flags(arena, c, false, err);
+    check_flags(arena, c, input->catalog, false, err);
     if (err->code == 0 && look_at_nodes(arena, c, files, command).lack_size) {
         cli_list_add(&input->sets, TEXT("host.nodeType=%s", c->type));
         c->type = NULL;
@@ -430,7 +436,7 @@ static int settle(struct cli_input *input, const struct cli_list *files, char **
 
     if ((has_size || has_machines || c->zones != NULL) &&
         cli_file_of_nodes(files) != NULL) {
-        check_flags(arena, c, false, &err);
+        check_flags(arena, c, input->catalog, false, &err);
         return refuse_nodes(arena, c, files, argv, &err);
     }
     c->is_new = is_new_cluster(input, files);
@@ -439,7 +445,7 @@ static int settle(struct cli_input *input, const struct cli_list *files, char **
         !has_machines && (has_size || c->is_new || (c->zones != NULL && !has_design));
     const bool has_text = is_host || c->plane != NULL;
 
-    check_flags(arena, c, is_host, &err);
+    check_flags(arena, c, input->catalog, is_host, &err);
     /* The flags need not describe a host cluster if a file does. */
     if (err.code != 0 && is_host && cli_files_check(files, &err) != 0) {
         return cli_fail(&err);

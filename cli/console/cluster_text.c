@@ -140,19 +140,23 @@ const char *cli_zone_names(struct sim_arena *arena, uint32_t first, uint32_t n,
     return names;
 }
 
+static bool is_aws(const char *name)
+{
+    return name != NULL && strcmp(name, "aws") == 0;
+}
+
 /* Returns a pool with `count` nodes in each of its zones; in all, if these are NULL.
- * An AWS type has EKS's limit on pods, so it also gets EKS's DaemonSets, unless
+ * An AWS type on AWS has EKS's limit on pods, so it also gets EKS's DaemonSets, unless
  * --usage gives the whole load of each node. */
 static const char *pool_text(struct sim_arena *arena, const struct cli_cluster *c,
-                             const char *zones, uint32_t count)
+                             const char *catalog, const char *zones, uint32_t count)
 {
     const char *price = strchr(c->type, '=');
     struct ha_instance_type type;
 
     SIM_CHECK(ha_instance_type_read(c->type, &type));
 
-    const bool is_eks =
-        type.provider != NULL && strcmp(type.provider, "aws") == 0 && c->usage == NULL;
+    const bool is_eks = is_aws(type.provider) && is_aws(catalog) && c->usage == NULL;
     const char *daemons = c->is_new && c->requests != NULL ? HA_NEW_DAEMONSETS : "eks";
 
     return TEXT("  - count: %u  # in each zone\n%s    %s\n%s", count,
@@ -192,20 +196,20 @@ const char *cli_host_text(struct sim_arena *arena, const struct cli_cluster *c,
     const bool is_even = n_full == 0 && n_zones == wanted;
 
     catalog = catalog != NULL ? catalog : type.provider;
-    return TEXT("apiVersion: nines/v1\nkind: Host\n%s%s%snodePools:\n%s%s",
-                catalog != NULL ? TEXT("catalog: %s\n", catalog) : "",
-                TEXT(c->zones != NULL || c->is_new ? "zones: [%s]\n"
-                                                   : "# assumed: the zones %s\n",
-                     cli_zone_names(arena, 0, n_zones, ", ")),
-                load_line(arena, c),
-                n_full > 0 ? pool_text(arena, c, cli_zone_names(arena, 0, n_full, ", "),
-                                       n / n_zones + 1)
-                           : "",
-                pool_text(arena, c,
-                          is_even
-                              ? NULL
-                              : cli_zone_names(arena, n_full, n_zones - n_full, ", "),
-                          n / n_zones));
+    return TEXT(
+        "apiVersion: nines/v1\nkind: Host\n%s%s%snodePools:\n%s%s",
+        catalog != NULL ? TEXT("catalog: %s\n", catalog) : "",
+        TEXT(c->zones != NULL || c->is_new ? "zones: [%s]\n"
+                                           : "# assumed: the zones %s\n",
+             cli_zone_names(arena, 0, n_zones, ", ")),
+        load_line(arena, c),
+        n_full > 0 ? pool_text(arena, c, catalog,
+                               cli_zone_names(arena, 0, n_full, ", "), n / n_zones + 1)
+                   : "",
+        pool_text(arena, c, catalog,
+                  is_even ? NULL
+                          : cli_zone_names(arena, n_full, n_zones - n_full, ", "),
+                  n / n_zones));
 }
 
 const char *cli_design_text(struct sim_arena *arena, const struct cli_cluster *c,

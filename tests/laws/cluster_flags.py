@@ -49,7 +49,7 @@ def draw(rng):
     if rng.random() < 0.8:
         host["usage"] = f"{rng.randint(5, 70)}%"
         flags += ["--usage", host["usage"]]
-    elif cloud == "aws":
+    elif cloud == "aws" and host["catalog"] == "aws":
         node["labels"]["nines/daemonsets"] = "eks"
     for count in sorted({dealt.count(zone) for zone in zones}, reverse=True):
         own = [zone for zone in zones if dealt.count(zone) == count]

@@ -64,6 +64,15 @@ class() {
     out_has "catalog: on-prem"
 }
 
+@test "another catalogue gets neither an AWS type as a hint nor EKS's DaemonSets" {
+    refused "--node-type is missing" "import --catalog on-prem --nodes 3 --node-type 8x32Gi" import --nodes 3 --catalog on-prem
+    nines import --nodes 3 --node-type m6i.2xlarge --catalog aws
+    out_has "nines/daemonsets: eks"
+    nines import --nodes 3 --node-type m6i.2xlarge --catalog on-prem
+    expect_code 0
+    refute out_has "nines/daemonsets"
+}
+
 @test "the one line is sized as arithmetic says" {
     # 55% of 12 nodes is 6.6 nodes. N+1 is 8; two of three zones hold 6.6 with 4 in each.
     nines fleet --nodes 12 --node-type m6i.2xlarge --zones 3 --usage 55%
