@@ -324,6 +324,20 @@ static const char *outages(const struct subject *x)
                                : KEEP(x, ha_frequency(x->s->outages_per_year));
 }
 
+/* The table's figure for lost data needs no large sample, so it stands in for one. */
+static const char *data_losses(const struct subject *x)
+{
+    const bool is_in_table = x->answer->table.rank[HA_COLUMN_DATA] == HA_RANK_ALWAYS &&
+                             x->r->design.data.is_known;
+
+    if (!is_in_table || !lacks_outages(x->s)) {
+        return outages(x);
+    }
+    return cli_text(x->doc, "about one in %s",
+                    ha_design_cell(&x->doc->arena, x->answer, x->r, HA_COLUMN_DATA)
+                        .text[HA_FORM_LONG]);
+}
+
 static const char *outages_interval(const struct subject *x)
 {
     const struct sim_estimate rate = x->s->outages_per_year;
@@ -477,7 +491,7 @@ static void add_service(struct cli_document *doc, const struct cli_design_rows *
         label = ha_capital(&doc->arena, label);
     }
     if (is_failover || ha_service_is_event(name)) {
-        add_service_row(doc, rows, name, label, outages);
+        add_service_row(doc, rows, name, label, is_failover ? outages : data_losses);
         add_service_row(doc, rows, name, confidence_label(doc, rows), outages_interval);
     } else {
         add_service_row(doc, rows, name, TEXT("%s/yr", label), downtime);
@@ -512,7 +526,7 @@ void cli_details_outages(struct cli_document *doc, const struct cli_details *det
         return;
     }
     if (rows.answer->question.is_on_data) {
-        add_row(doc, &rows, "Data losses per year", outages);
+        add_row(doc, &rows, "Data losses per year", data_losses);
         add_row(doc, &rows, confidence_label(doc, &rows), outages_interval);
         if (details->effort->is_first_year) {
             add_first_outage(doc, &rows, true);

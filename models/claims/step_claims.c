@@ -132,6 +132,21 @@ static struct ha_brings_terms purpose_of_fix(const struct ha_closed_answer *a,
                                                  : HA_NO_PURPOSE);
 }
 
+/* Returns what the switch gains apart from tolerating a failure. */
+static enum ha_purpose saving_of_switch(const struct ha_closed_answer *a)
+{
+    const struct ha_way_facts *way = &a->way;
+    const struct ha_design_figures *now = &a->row[way->fixed_row].design;
+    const struct ha_design_figures *then = &a->recommended->design;
+
+    /* A design that tolerates no failure and costs less has won by its price. */
+    if (then->saved_s.low > 0 && ha_cuts_downtime(&then->downtime, &now->downtime) &&
+        !(way->is_cheaper && then->tolerates == HA_SURVIVES_NONE)) {
+        return HA_TO_REDUCE_DOWNTIME;
+    }
+    return way->is_cheaper ? HA_TO_REDUCE_COST : HA_NO_PURPOSE;
+}
+
 static struct ha_brings_terms purpose_of_switch(const struct ha_closed_answer *a)
 {
     const struct ha_way_facts *way = &a->way;
@@ -145,12 +160,22 @@ static struct ha_brings_terms purpose_of_switch(const struct ha_closed_answer *a
     if (gains_loss) {
         return to_tolerate(then->tolerates, false);
     }
-    /* A design that tolerates no failure and costs less has won by its price. */
-    if (then->saved_s.low > 0 && ha_cuts_downtime(&then->downtime, &now->downtime) &&
-        !(way->is_cheaper && then->tolerates == HA_SURVIVES_NONE)) {
-        return just(HA_TO_REDUCE_DOWNTIME);
+    return just(saving_of_switch(a));
+}
+
+/* No change promises to tolerate a failure that the table leaves undecided. */
+static bool is_undecided(const struct ha_answer_row *r, struct ha_tolerance failure)
+{
+    for (enum ha_table_failure k = HA_NODE_FAILS; k < HA_N_TABLE_FAILURES; k++) {
+        const struct ha_tolerance column = ha_tolerance_of_failure(k);
+        const bool is_promised =
+            column.has_drain ? failure.has_drain : column.loss == failure.loss;
+
+        if (is_promised && r->design.effect[k].kind == HA_EFFECT_UNDECIDED) {
+            return true;
+        }
     }
-    return just(way->is_cheaper ? HA_TO_REDUCE_COST : HA_NO_PURPOSE);
+    return false;
 }
 
 static struct ha_brings_terms purpose_of(const struct ha_closed_answer *a,
@@ -164,6 +189,9 @@ static struct ha_brings_terms purpose_of(const struct ha_closed_answer *a,
         why = just(HA_TO_FIT_PODS);
     } else if (c->source != HA_BY_MANUAL_CURE) {
         why = purpose_of_fix(a, c);
+    }
+    if (why.purpose == HA_TO_TOLERATE && is_undecided(a->recommended, why.failure)) {
+        why = just(c->source == HA_BY_SWITCH ? saving_of_switch(a) : c->purpose);
     }
     why.price = c->price;
     return why;

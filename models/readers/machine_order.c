@@ -197,6 +197,18 @@ static void note_difference(struct ha_layers *l, const struct order *o,
                       n_listed, n, list, strlen(list) < 120 ? "" : ", ...");
 }
 
+/* The brief is the same for every size, so that a comparison prints it once. */
+static void note_promotion(struct ha_layers *l, const char *worker, uint32_t n_listed)
+{
+    struct ha_note_tag tag = ha_assumed(
+        HA_DECISIVE, "workers are promoted to scale the control plane beyond %u node%s",
+        n_listed, n_listed == 1 ? "" : "s");
+
+    tag.bears_on_pass = true;
+    ha_layers_note_as(l, tag, "the worker %.60s is promoted to scale the control plane",
+                      worker);
+}
+
 struct ha_machine_seat *ha_machines_in_order(struct ha_layers *l,
                                              const struct ha_machine_wish *wish)
 {
@@ -209,6 +221,9 @@ struct ha_machine_seat *ha_machines_in_order(struct ha_layers *l,
     take_listed(&o, n_listed);
     while (o.n < wish->n) {
         o.seat[o.n] = next_machine(&o, names);
+        if (o.seat[o.n].name != NULL) {
+            note_promotion(l, o.seat[o.n].name, n_listed);
+        }
         o.n++;
     }
     for (uint32_t i = 0; i < o.n; i++) {

@@ -51,6 +51,22 @@ static const struct ha_advice_row *doubted_row(const struct ha_decision *d)
     return row;
 }
 
+/* A figure under the recommendation is read as that of the recommended row, so that row
+ * speaks for any other with the same doubts. The current design speaks for itself if it
+ * is the only one asked about, or if the recommended row has no figure to give. */
+static const struct ha_advice_row *quoted_row(const struct ha_decision *d,
+                                              const struct ha_advice_row *doubted)
+{
+    const struct ha_advice_row *chosen = &d->row[d->chosen];
+    const bool shares_doubts = chosen->finding.target->design.n_guesses ==
+                               doubted->finding.target->design.n_guesses;
+    const bool speaks_for_itself =
+        doubted == &d->row[d->start] &&
+        (doubted->origin == HA_ORIGIN_SOLE || !changes_downtime(chosen));
+
+    return shares_doubts && !speaks_for_itself ? chosen : doubted;
+}
+
 static struct ha_doubt_facts doubt_of(struct sim_arena *arena,
                                       const struct ha_design *design)
 {
@@ -100,6 +116,8 @@ struct ha_doubt_facts ha_close_doubt(const struct ha_decision *d)
     if (row == NULL) {
         return (struct ha_doubt_facts){.assumed = NULL};
     }
+    row = quoted_row(d, row);
+
     const struct sim_estimate other_s = ha_other_downtime_s(&row->finding);
     const struct ha_design *own = &row->finding.target->design;
     struct ha_doubt_facts doubt = doubt_of(d->arena, own);

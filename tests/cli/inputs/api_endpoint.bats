@@ -221,3 +221,40 @@ pauses() {
     ends 3 "$t/hosts.ini" --survive node
     says "Recommendation: put the API servers behind"
 }
+
+# talos SERVERS WORKERS: nothing says what serves the endpoint.
+talos() {
+    local n nodes=
+
+    for ((n = 1; n <= $1 + $2; n++)); do
+        nodes+="{hostname: n$n, ipAddress: 192.0.2.$n, controlPlane: $( ((n <= $1)) && echo true || echo false)},"
+    done
+    file talconfig.yaml <<<"{clusterName: lab, endpoint: 'https://api.example:6443', nodes: [$nodes]}"
+}
+
+@test "the downtime under the cautious reading is that of the recommended row" {
+    talos 1 0
+    nines compare "$t/talconfig.yaml" --replicas 1,2,3 --catalog homelab --survive node \
+        --years 10 --method crude -j 1
+    says "Recommendation: use 3 nodes."
+    says "per year with 3 nodes. To resolve this"
+}
+
+@test "the first screen says that workers are promoted, if any row promotes one" {
+    talos 3 2
+    nines compare "$t/talconfig.yaml" --replicas 3,5 "${quick[@]}"
+    says "workers are promoted to scale the control plane beyond 3 nodes"
+    talos 3 0
+    nines compare "$t/talconfig.yaml" --replicas 3,5 "${quick[@]}"
+    says "5 nodes"
+    refute says "promoted"
+}
+
+@test "the details do not call a data loss unknown that the table gives" {
+    talos 1 0
+    nines compare "$t/talconfig.yaml" --replicas 1,3 --catalog on-prem --set loadBalancer.kind=vip \
+        --years 100 --method crude -j 1 -v
+    out_has "DATA LOST"
+    grep -E '^ +Data lost .*about one in 50 yr' <<<"$out"
+    refute grep -E '^ +Data lost .*not known' <<<"$out"
+}

@@ -129,6 +129,19 @@ Test(step_rules, a_switch_gets_no_credit_for_the_fixes)
            way->is_cheaper = true);
 }
 
+#define UNDECIDED(failure) then->effect[failure].kind = HA_EFFECT_UNDECIDED
+
+Test(step_rules, no_change_promises_what_the_table_leaves_undecided)
+{
+    const enum ha_purpose spread = HA_TO_SPREAD_OVER_NODES;
+
+    IS_FOR(HA_TO_REDUCE_DOWNTIME, c->source = HA_BY_SWITCH, UNDECIDED(HA_ZONE_FAILS));
+    IS_FOR(spread, c->purpose = spread, UNDECIDED(HA_NODE_FAILS));
+    TOLERATES("node", c->purpose = spread, UNDECIDED(HA_ZONE_FAILS));
+    TOLERATES("node", c->purpose = spread, UNDECIDED(HA_NODE_FAILS_IN_DRAIN));
+    TOLERATES("none", c->gain.gains_drain = true, UNDECIDED(HA_NODE_FAILS_IN_DRAIN));
+}
+
 #define LEASE c->source = HA_BY_FREE_FIX, c->purpose = HA_TO_SPEED_UP_FAILOVER
 
 Test(step_rules, only_a_lease_on_the_same_design_gives_the_pause)
