@@ -7,7 +7,7 @@
 #include "plots/chart_files.h"
 #include "plots/shown_designs.h"
 
-/* Adds each chart that has data to the deck's directory (plot_slide_draw). The
+/* Adds each chart that has data to the deck (plot_slide_draw). The
  * advice must have its decision. Errors: as plot_slide_draw. */
 int plot_charts_draw(const struct ha_decision *decision, bool has_nodes,
                      struct plot_deck *deck, struct sim_err *err);

@@ -207,7 +207,7 @@ static size_t count_spans(const struct drawing *d)
     return n;
 }
 
-/* Cuts the axis of d at each change in the rows of `of`. */
+/* Cuts the axis at each change in a row. */
 static void add_knots(struct drawing *d)
 {
     for (uint32_t r = 0; r < d->n_rows; r++) {
@@ -311,8 +311,7 @@ static struct ha_name short_name(const struct drawing *d, const char *name)
     }
     name += n + 1;
     snprintf(text.s, sizeof(text.s), "%s%.200s",
-             ha_has_only_digits(name) ? "API server " : "",
-             ha_short(name, 24).s);
+             ha_has_only_digits(name) ? "API server " : "", ha_short(name, 24).s);
     return text;
 }
 
@@ -387,9 +386,9 @@ static void put_rows(struct drawing *d)
 {
     for (uint32_t r = 0; r < d->n_rows; r++) {
         put_text(d, d->names_px - 8, row_top(d, r) + 12,
-                 d->row[r]->layer == HA_LAYER_ZONE
-                     ? INK " font-weight=\"bold\" text-anchor=\"end\""
-                     : INK " text-anchor=\"end\"",
+                 d->row[r]->layer == HA_LAYER_ZONE ? INK
+                     " font-weight=\"bold\" text-anchor=\"end\""
+                                                   : INK " text-anchor=\"end\"",
                  row_name(d, r).s);
         for (size_t i = 0; i < d->row[r]->n_spans; i++) {
             const size_t n = count_loop(d->row[r], i);

@@ -78,12 +78,17 @@ void plot_designs_foot(const struct plot_designs *d, struct plot_chart *chart)
     }
 }
 
+bool plot_is_marked(const struct ha_closed_answer *a, const struct ha_answer_row *r)
+{
+    return r == a->marked && a->n_rows > 1;
+}
+
 /* "For now" marks the design to run until a step by hand is done. */
 const char *plot_tag_words(const struct plot_designs *d, const struct ha_answer_row *r)
 {
     const struct ha_closed_answer *a = d->answer;
 
-    if (r == a->marked && a->n_rows > 1) {
+    if (plot_is_marked(a, r)) {
         return r->is_current ? "current, recommended" : "recommended";
     }
     if (r->is_recommended && a->n_rows > 1) {
@@ -97,7 +102,7 @@ static const char *role_words(const struct plot_designs *d,
 {
     const struct ha_closed_answer *a = d->answer;
 
-    if (r == a->marked && a->n_rows > 1) {
+    if (plot_is_marked(a, r)) {
         return "recommended design";
     }
     return r->is_current ? "current design" : NULL;

@@ -57,6 +57,9 @@ const char *plot_omission_words(const struct plot_designs *own);
 void plot_designs_subline(const struct plot_designs *own, struct plot_chart *chart,
                           const char *text);
 
+/* Is the row marked as recommended? A table's only row is not. */
+bool plot_is_marked(const struct ha_closed_answer *a, const struct ha_answer_row *r);
+
 /* Returns what stands below a row's name, such as "recommended"; or NULL. */
 const char *plot_tag_words(const struct plot_designs *own,
                            const struct ha_answer_row *r);

@@ -81,16 +81,11 @@ text_of(const struct table *t, const struct ha_answer_row *r, enum ha_column_kin
     return ha_design_cell(t->designs->arena, t->a, r, k);
 }
 
-static bool is_marked(const struct table *t, const struct ha_answer_row *r)
-{
-    return t->a->n_rows > 1 && r == t->a->marked;
-}
-
 static struct plot_font font_of(const struct table *t, const struct ha_answer_row *r)
 {
     return (struct plot_font){.size = t->style.is_large ? t->chart->text_px
                                                         : t->chart->small_px,
-                              .is_bold = is_marked(t, r)};
+                              .is_bold = plot_is_marked(t->a, r)};
 }
 
 static const char *name_of(const struct table *t, const struct ha_answer_row *r)
@@ -99,7 +94,7 @@ static const char *name_of(const struct table *t, const struct ha_answer_row *r)
         return r->name;
     }
     return t->texts.has_dittos && r > t->a->row
-               ? plot_summary_ditto(t->designs->arena, r->short_name, r[-1].short_name)
+               ? plot_summary_ditto(t->designs->arena, r, r - 1)
                : r->short_name;
 }
 
@@ -108,10 +103,10 @@ static struct plot_cell name_cell(const struct table *t, const struct ha_answer_
                                   double width_px)
 {
     const bool has_suffix = !t->style.has_notes && r->is_current;
-    struct plot_cell cell = {.font = font_of(t, r),
-                             .note = t->style.has_notes ? plot_tag_words(t->designs, r)
-                                                        : NULL,
-                             .note_color = is_marked(t, r) ? CHART_GOOD : CHART_QUIET};
+    struct plot_cell cell = {
+        .font = font_of(t, r),
+        .note = t->style.has_notes ? plot_tag_words(t->designs, r) : NULL,
+        .note_color = plot_is_marked(t->a, r) ? CHART_GOOD : CHART_QUIET};
 
     cell.lines = plot_wrap(
         plot_words("%.200s%s", name_of(t, r), has_suffix ? " (current)" : "").s,
@@ -179,7 +174,7 @@ static void put_bar(const struct table *t, const struct ha_answer_row *r,
                     struct plot_box box)
 {
     const bool has_split = t->texts.common_s > 0;
-    const bool is_blue = (is_marked(t, r) || t->a->n_rows == 1) &&
+    const bool is_blue = (plot_is_marked(t->a, r) || t->a->n_rows == 1) &&
                          !r->design.downtime.is_bound && !has_split;
 
     plot_box_put(t->chart, box, is_blue ? CHART_GOOD : CHART_GREY, "downtime", r->name);
@@ -491,9 +486,9 @@ static void put_wide(const struct table *t)
     chart->top += t->head_px + fdim(spare_px, t->a->n_rows * space_px) / 3;
     put_cells(t, NULL, 0);
     HA_FOR_ROWS(r, t->a) {
-        put_cells(
-            t, r,
-            plot_table_row(chart, row_px(t, r) + space_px, is_marked(t, r), r->name));
+        put_cells(t, r,
+                  plot_table_row(chart, row_px(t, r) + space_px,
+                                 plot_is_marked(t->a, r), r->name));
     }
 }
 
@@ -515,8 +510,8 @@ static void put_narrow(struct table *t, const struct ha_answer_row *r)
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
         n_lines += t->texts.table.rank[k] > HA_RANK_DETAIL;
     }
-    plot_table_row(chart, name_px + n_lines * PHONE_LINE_PX + 6, is_marked(t, r),
-                   r->name);
+    plot_table_row(chart, name_px + n_lines * PHONE_LINE_PX + 6,
+                   plot_is_marked(t->a, r), r->name);
     plot_cell_put(chart, left, y - name_px / 2, &name);
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
         if (t->texts.table.rank[k] <= HA_RANK_DETAIL) {

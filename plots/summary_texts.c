@@ -41,17 +41,29 @@ uint32_t plot_summary_words(const char *text)
     return n;
 }
 
-const char *plot_summary_ditto(struct sim_arena *arena, const char *name,
-                               const char *above)
+const char *plot_summary_ditto(struct sim_arena *arena, const struct ha_answer_row *r,
+                               const struct ha_answer_row *above)
 {
-    const char *end = strstr(name, " on ");
-    const char *end_above = strstr(above, " on ");
-
-    if (end == NULL || end_above == NULL || strcmp(end, end_above) != 0 ||
-        plot_summary_words(end) <= plot_summary_words(DITTO)) {
-        return name;
+    if (r->host_words == NULL || above->host_words == NULL ||
+        strcmp(r->host_words, above->host_words) != 0 ||
+        plot_summary_words(r->host_words) <= plot_summary_words(DITTO)) {
+        return r->short_name;
     }
-    return sim_arena_printf(arena, "%.*s" DITTO, (int)(end - name), name);
+    const size_t length = strlen(r->short_name) - strlen(r->host_words);
+
+    return sim_arena_printf(arena, "%.*s" DITTO, (int)length, r->short_name);
+}
+
+/* Returns the first version of the slide that lacks a column of this rank. */
+static enum plot_brevity first_without(enum ha_column_rank rank, bool is_spare_drain)
+{
+    if (rank <= HA_RANK_OUTCOME) {
+        return PLOT_WITHOUT_OUTCOMES;
+    }
+    if (is_spare_drain) {
+        return PLOT_WITHOUT_DRAIN;
+    }
+    return rank <= HA_RANK_FAILURE ? PLOT_WITHOUT_LENGTHS : PLOT_WITHOUT_COLUMNS;
 }
 
 static struct ha_design_table table_of(const struct ha_closed_answer *a,
@@ -62,13 +74,9 @@ static struct ha_design_table table_of(const struct ha_closed_answer *a,
 
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
         const enum ha_column_rank rank = table.rank[k];
-        const bool is_spare_drain =
-            k == HA_COLUMN_DRAIN && has_quorum && rank < HA_RANK_ALWAYS;
+        const bool is_spare_drain = k == HA_COLUMN_DRAIN && has_quorum;
 
-        if ((brevity >= PLOT_WITHOUT_OUTCOMES && rank <= HA_RANK_OUTCOME) ||
-            (brevity >= PLOT_WITHOUT_DRAIN && is_spare_drain) ||
-            (brevity >= PLOT_WITHOUT_LENGTHS && rank <= HA_RANK_FAILURE) ||
-            (brevity >= PLOT_WITHOUT_COLUMNS && rank < HA_RANK_ALWAYS)) {
+        if (rank < HA_RANK_ALWAYS && brevity >= first_without(rank, is_spare_drain)) {
             table.rank[k] = HA_RANK_ABSENT;
         }
     }

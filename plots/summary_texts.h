@@ -31,9 +31,9 @@ struct plot_summary {
 struct plot_summary plot_summary_of(const struct plot_designs *designs,
                                     enum plot_brevity brevity);
 
-/* Returns `name`, without its end from " on " if the name `above` ends alike. */
-const char *plot_summary_ditto(struct sim_arena *arena, const char *name,
-                               const char *above);
+/* Returns a row's short name, without its host if the row `above` has the same. */
+const char *plot_summary_ditto(struct sim_arena *arena, const struct ha_answer_row *r,
+                               const struct ha_answer_row *above);
 
 /* Returns the words that a first slide may have. */
 uint32_t plot_summary_limit(const struct ha_closed_answer *a);

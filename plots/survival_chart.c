@@ -147,9 +147,9 @@ static void put_cells(const struct plot_designs *d, uint32_t n_columns,
         plot_table_heading(chart, x, PLOT_CENTER, width_px - 2 * GAP_PX,
                            columns[k].heading);
         for (uint32_t i = 0; i < d->n; i++) {
-            const struct ha_stops stops =
-                stops_of(ha_source_row(d->studies, d->row[i]), k);
-            const struct cell cell = cell_of(ha_source_row(d->studies, d->row[i]), k);
+            const struct ha_advice_row *row = ha_source_row(d->studies, d->row[i]);
+            const struct ha_stops stops = stops_of(row, k);
+            const struct cell cell = cell_of(row, k);
 
             if (stops.n == 0) {
                 continue;

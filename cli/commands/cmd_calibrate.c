@@ -193,6 +193,22 @@ static int check_and_calibrate(struct asked *a)
     return code == 0 ? CLI_EXIT_DONE : cli_fail(&err);
 }
 
+static void release(struct asked *a)
+{
+    cli_list_release(&a->words);
+    cli_list_release(&a->from);
+    cli_list_release(&a->to);
+    cli_list_release(&a->counts);
+    cli_list_release(&a->none);
+    cli_list_release(&a->columns);
+    cli_list_release(&a->causes);
+    cli_list_release(&a->skips);
+    cli_list_release(&a->renames);
+    cli_input_release(&a->input);
+    cli_input_release(&a->start);
+    cli_outputs_release(&a->outputs);
+}
+
 int cmd_calibrate(int argc, char **argv)
 {
     struct asked a = {.argc = argc, .argv = argv};
@@ -241,17 +257,6 @@ int cmd_calibrate(int argc, char **argv)
     if (code == CLI_PARSED) {
         code = check_and_calibrate(&a);
     }
-    cli_list_release(&a.words);
-    cli_list_release(&a.from);
-    cli_list_release(&a.to);
-    cli_list_release(&a.counts);
-    cli_list_release(&a.none);
-    cli_list_release(&a.columns);
-    cli_list_release(&a.causes);
-    cli_list_release(&a.skips);
-    cli_list_release(&a.renames);
-    cli_input_release(&a.input);
-    cli_input_release(&a.start);
-    cli_outputs_release(&a.outputs);
+    release(&a);
     return code;
 }

@@ -229,6 +229,21 @@ static int judge_unlike(struct cli_asked_designs *a, struct ha_comparison *c)
                      : CLI_PARSED;
 }
 
+static int settle_cluster(struct cli_asked_designs *a)
+{
+    struct cli_input *input = &a->designs.input;
+
+    cli_cluster_join(input, &a->designs.words,
+                     a->designs.replicas == NULL && a->designs.regions == NULL);
+    input->cluster.other_types = a->fleet.node_sizes;
+    input->cluster.counts_nodes = a->answer_cluster != NULL;
+    input->cluster.counts_tenants =
+        a->fleet.tenants != NULL && a->fleet.running == NULL;
+    input->cluster.asks_for_capacity = cli_fleet_is_asked(&a->fleet);
+    input->cluster.needs_design = true;
+    return cli_cluster_settle(input, &a->designs.words, a->argv);
+}
+
 int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usage,
                         const struct cli_option *rows, uint32_t fewest)
 {
@@ -239,15 +254,7 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
     int code = cli_parse(usage, rows, a->argc, a->argv, &a->designs.words);
 
     if (code == CLI_PARSED) {
-        cli_cluster_join(&a->designs.input, &a->designs.words,
-                         a->designs.replicas == NULL && a->designs.regions == NULL);
-        a->designs.input.cluster.other_types = a->fleet.node_sizes;
-        a->designs.input.cluster.counts_nodes = a->answer_cluster != NULL;
-        a->designs.input.cluster.counts_tenants =
-            a->fleet.tenants != NULL && a->fleet.running == NULL;
-        a->designs.input.cluster.asks_for_capacity = cli_fleet_is_asked(&a->fleet);
-        a->designs.input.cluster.needs_design = true;
-        code = cli_cluster_settle(&a->designs.input, &a->designs.words, a->argv);
+        code = settle_cluster(a);
     }
     sim_arena_init(&arena);
     a->designs.input.service = a->effort.service;

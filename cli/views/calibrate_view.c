@@ -132,20 +132,11 @@ static void put_agreement(FILE *out, const char *indent, const struct ha_calibra
     }
 }
 
-static const struct ha_observed_cause *observed(const struct ha_calibration *c,
-                                                enum ha_fm cause)
-{
-    for (uint32_t i = 0; i < c->n_causes; i++) {
-        if (c->cause[i].cause == cause) {
-            return &c->cause[i];
-        }
-    }
-    return NULL;
-}
-
 static bool has_occurred(const struct ha_calibration *c, enum ha_fm cause)
 {
-    return observed(c, cause) != NULL && observed(c, cause)->n > 0;
+    const struct ha_observed_cause *o = ha_observed(c, cause);
+
+    return o != NULL && o->n > 0;
 }
 
 /* Names what the simulation makes of the recorded incidents, and what it adds. */

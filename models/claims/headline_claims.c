@@ -261,8 +261,8 @@ static const char *const *main_fix(const struct ha_closed_answer *a)
     return NULL;
 }
 
-/* No steps follow a title, so it always names a fix if there is one, but only one. */
-void ha_choose_design_title(struct ha_claims *list)
+/* A title names at most one fix, and counts the others. */
+static void choose_title(struct ha_claims *list, uint32_t n_named)
 {
     const struct ha_closed_answer *a = list->answer;
 
@@ -271,32 +271,23 @@ void ha_choose_design_title(struct ha_claims *list)
         return;
     }
     struct ha_action_terms t = action_of(a);
+    const bool names_design = t.main == HA_USE_DESIGN || t.main == HA_BUILD_PROPOSAL;
 
     t.miss.is_missed = false; /* The subtitle has the verdicts. */
-    t.steps = (struct ha_clauses){1, main_fix(a)};
-    t.n_more_fixes = a->way.n_fixes - (a->way.n_fixes > 0);
+    /* Without a new design, the fix is all that there is to do. */
+    t.steps = (struct ha_clauses){names_design ? n_named : 1, main_fix(a)};
+    t.n_more_fixes = a->way.n_fixes > 0 ? a->way.n_fixes - t.steps.n : 0;
     ha_claim_recommendation(list, a->recommended, t);
 }
 
-/* On a crowded slide, a title that names a new design only counts its fixes. */
+void ha_choose_design_title(struct ha_claims *list)
+{
+    choose_title(list, 1);
+}
+
 void ha_choose_brief_title(struct ha_claims *list)
 {
-    const struct ha_closed_answer *a = list->answer;
-
-    if (!has_action(a) || main_fix(a) == NULL) {
-        ha_choose_headline(list);
-        return;
-    }
-    struct ha_action_terms t = action_of(a);
-
-    if (t.main != HA_USE_DESIGN && t.main != HA_BUILD_PROPOSAL) {
-        ha_choose_design_title(list);
-        return;
-    }
-    t.miss.is_missed = false;
-    t.steps.n = 0;
-    t.n_more_fixes = a->way.n_fixes;
-    ha_claim_recommendation(list, a->recommended, t);
+    choose_title(list, 0);
 }
 
 /* The figures are those without any failover that the user must set up. */

@@ -7,8 +7,10 @@
 
 void ha_choose_headline(struct ha_claims *list);
 
-/* The same for the first slide, whose title counts the fixes without naming them. */
+/* The same for the first slide. No steps follow its title, so that names one fix. */
 void ha_choose_design_title(struct ha_claims *list);
+
+/* The same for a crowded slide. Beside a new design, it only counts the fixes. */
 void ha_choose_brief_title(struct ha_claims *list);
 
 /* The same with the recommended row's figures, for output that has no table. */

@@ -362,6 +362,21 @@ uint64_t ha_fingerprint_named_parts(const struct ha_design *d)
     return hash_named_parts(HASH_START, d);
 }
 
+static uint64_t hash_catalog(uint64_t hash, const struct ha_catalog *catalog)
+{
+    for (int i = 0; i < HA_N_PARAMS; i++) {
+        const struct ha_param_value *v = &catalog->value[i];
+
+        hash = hash_number(hash, v->is_set ? v->mid : -1);
+        hash = hash_number(hash_number(hash, v->lo), v->hi);
+        hash = hash_number(hash, v->sigma);
+    }
+    if (!ha_is_injected(catalog, HA_FAILURE_POD)) {
+        hash = hash_text(hash, "no OOM kills");
+    }
+    return hash;
+}
+
 static uint64_t hash_design(const struct ha_design *d, bool with_trees)
 {
     uint64_t hash = hash_tree(HASH_START, with_trees ? d->values : NULL);
@@ -408,16 +423,7 @@ static uint64_t hash_design(const struct ha_design *d, bool with_trees)
         hash = hash_text(hash, d->namespace_name);
     }
     hash = hash_host(hash, &d->host);
-    for (int i = 0; i < HA_N_PARAMS; i++) {
-        const struct ha_param_value *v = &d->catalog.value[i];
-
-        hash = hash_number(hash, v->is_set ? v->mid : -1);
-        hash = hash_number(hash_number(hash, v->lo), v->hi);
-        hash = hash_number(hash, v->sigma);
-    }
-    if (!ha_is_injected(&d->catalog, HA_FAILURE_POD)) {
-        hash = hash_text(hash, "no OOM kills");
-    }
+    hash = hash_catalog(hash, &d->catalog);
     for (uint32_t i = 0; i < d->n_extras; i++) {
         hash = hash_text(hash_text(hash, d->extra[i].name), d->extra[i].service);
         hash = hash_tree(hash, d->extra[i].system);

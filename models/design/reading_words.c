@@ -49,6 +49,12 @@ uint32_t ha_count_voters(const struct ha_design *design, const struct ha_workloa
     return n;
 }
 
+bool ha_is_scattered(const struct ha_design *design, const struct ha_workload *w)
+{
+    return design->reading != NULL && w->etcd_form != HA_ETCD_SCALABLE &&
+           ha_count_voters(design, w) > w->replicas;
+}
+
 static bool is_leader(const struct ha_program *program)
 {
     return strcmp(program->behaviour, "leader") == 0;

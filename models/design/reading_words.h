@@ -16,6 +16,9 @@ uint32_t ha_program_needs(const struct ha_program *program);
  * is 0 if the workload has no vote. */
 uint32_t ha_count_voters(const struct ha_design *design, const struct ha_workload *w);
 
+/* Has an application's quorum further members in other workloads, and a fixed size? */
+bool ha_is_scattered(const struct ha_design *design, const struct ha_workload *w);
+
 /* Numbers of replicas that are worth a comparison, for a program with copies or with
  * synchronous standbys: "3,5,7". NULL for other programs. */
 const char *ha_usual_replicas(struct sim_arena *arena,

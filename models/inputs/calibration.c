@@ -483,6 +483,17 @@ static int add_cause(const struct calibrator *c, enum ha_fm fm, const struct tal
     return add_entries(c, all, general, count, cause);
 }
 
+const struct ha_observed_cause *ha_observed(const struct ha_calibration *c,
+                                            enum ha_fm cause)
+{
+    for (uint32_t i = 0; i < c->n_causes; i++) {
+        if (c->cause[i].cause == cause) {
+            return &c->cause[i];
+        }
+    }
+    return NULL;
+}
+
 /* An MTBF replaces every way to fail. So it must include those that the list does not
  * track, or a node that often crashes would be spared the long repairs of hardware. */
 static void add_untracked(const struct calibrator *c, struct ha_own_rate *own)
@@ -491,13 +502,9 @@ static void add_untracked(const struct calibrator *c, struct ha_own_rate *own)
     double down_per_up = own->mttr_s / own->mtbf_s;
 
     for (enum ha_fm fm = 0; fm < HA_N_FMS; fm++) {
-        bool is_tracked = false;
         struct sim_dist repair;
 
-        for (uint32_t i = 0; i < c->out->n_causes; i++) {
-            is_tracked = is_tracked || c->out->cause[i].cause == fm;
-        }
-        if (replaces(own, fm) && !is_tracked &&
+        if (replaces(own, fm) && ha_observed(c->out, fm) == NULL &&
             ha_catalog_duration(c->prior, ha_fm_row[fm].duration, &repair)) {
             const double more_per_s =
                 ha_catalog_rate_per_year(c->prior, ha_fm_row[fm].rate) / SIM_YEAR_S;
@@ -519,14 +526,13 @@ static int set_own_times(const struct calibrator *c, struct ha_own_rate *own)
 
     for (uint32_t i = 0; i < c->incidents->n; i++) {
         const struct ha_incident *incident = &c->incidents->incident[i];
-        const struct ha_observed_cause *cause = c->out->cause;
 
         if (!belongs_to(incident, own)) {
             continue;
         }
-        while (cause->cause != incident->cause) {
-            cause++;
-        }
+        const struct ha_observed_cause *cause =
+            ha_observed(c->out, first_with_rate_of(incident->cause));
+
         usual_sum_s += cause->mean_s;
         if (ha_is_repair(cause->use)) {
             add_incident(&repairs, incident, &c->incidents->watch);

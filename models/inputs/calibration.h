@@ -93,6 +93,10 @@ struct ha_calibration {
     struct ha_own_rate own[HA_N_REPAIRED_KINDS * HA_MOST_OUTLIERS];
 };
 
+/* Returns NULL if the list does not track this cause. */
+const struct ha_observed_cause *ha_observed(const struct ha_calibration *c,
+                                            enum ha_fm cause);
+
 /* Sets the counts that the watch lacks from a design: its nodes, zones, pods ... */
 void ha_watch_count(struct ha_watch *watch, const struct ha_design *design);
 

@@ -492,6 +492,24 @@ static int check_limits(const struct ha_kube_spec *spec, struct sim_err *err)
     return 0;
 }
 
+/* Says how the host repairs, replaces and drains its nodes. */
+static void plan_node_care(struct ha_kube_plan *plan, const struct ha_host *host,
+                           const struct ha_catalog *catalog)
+{
+    struct sim_dist unused;
+
+    plan->has_cloud_controller = host->has_cloud_controller;
+    plan->has_autorepair = host->has_autorepair;
+    plan->waits_for_nodes = host->waits_for_nodes;
+    plan->repairs_in_place = host->repairs_in_place;
+    plan->sets_out_of_service = host->sets_out_of_service;
+    plan->drain_is_forced = host->drain_is_forced;
+    plan->drain_batch = host->drain_batch > 1 ? host->drain_batch : 1;
+    plan->replaces_nodes =
+        host->has_cloud_controller &&
+        ha_catalog_duration(catalog, HA_PARAM_NODE_PROVISION, &unused);
+}
+
 int ha_kube_plan_init(struct ha_kube_plan *plan, struct ha_builder *b,
                       const struct ha_kube_spec *spec, struct sim_err *err)
 {
@@ -507,17 +525,7 @@ int ha_kube_plan_init(struct ha_kube_plan *plan, struct ha_builder *b,
     plan_webhooks(plan, b->arena, spec);
     plan_pdbs(plan, b->arena, spec);
     plan_quotas(plan, b->arena, spec);
-    struct sim_dist unused;
-    plan->has_cloud_controller = host->has_cloud_controller;
-    plan->has_autorepair = host->has_autorepair;
-    plan->waits_for_nodes = host->waits_for_nodes;
-    plan->repairs_in_place = host->repairs_in_place;
-    plan->sets_out_of_service = host->sets_out_of_service;
-    plan->drain_is_forced = host->drain_is_forced;
-    plan->drain_batch = host->drain_batch > 1 ? host->drain_batch : 1;
-    plan->replaces_nodes =
-        host->has_cloud_controller &&
-        ha_catalog_duration(spec->catalog, HA_PARAM_NODE_PROVISION, &unused);
+    plan_node_care(plan, host, spec->catalog);
     const bool is_static = ha_workload_is_static(spec->workload[0].workload);
     plan->budgeted_rollout = host->k8s_minor >= HA_MAX_UNAVAILABLE_MINOR;
     plan->is_drill = spec->lone_drains;

@@ -261,9 +261,8 @@ static const char *of_fix(struct sim_arena *arena, const struct ha_design *runni
         const struct ha_workload *w = ha_blindly_scaled(running, f->fix[k]);
 
         if (w != NULL) {
-            hints->text =
-                TEXT("If they can run side by side, add --set workloads.%s.scales=true",
-                     ha_escaped_key(arena, w->name));
+            hints->text = TEXT("If they can run side by side, add --set %s",
+                               ha_all_members_setting(arena, w));
             return TEXT("%s pods of %s may split its data or duplicate work",
                         w->replicas == 1 ? "two" : "more", w->title);
         }
@@ -299,10 +298,13 @@ struct ha_hinted ha_fix_risk(struct sim_arena *arena, const struct ha_design *ru
  * not, and any StatefulSet may be a store. */
 bool ha_rolls_too_fast(const struct ha_design *design, const struct ha_workload *w)
 {
-    return w->probes.is_blind && !w->is_on_delete && !w->is_recreated &&
-           w->replicas + w->max_surge > 1 &&
-           (w->is_statefulset ||
-            ha_main_program(design, w)->start.max_s > QUICK_START_S);
+    const bool rolls_pod_by_pod =
+        !w->is_on_delete && !w->is_recreated && w->replicas + w->max_surge > 1;
+
+    if (!w->probes.is_blind || !rolls_pod_by_pod) {
+        return false;
+    }
+    return w->is_statefulset || ha_main_program(design, w)->start.max_s > QUICK_START_S;
 }
 
 /* A rollout asks only the new pods, so a probe in the same patch is enough. */
@@ -336,10 +338,11 @@ struct ha_hinted ha_rollout_risk(const struct ha_lint *patch,
         const bool can_wait = w->is_ordered_ready || !w->is_statefulset;
         const double wait_s =
             ceil(fmax(LONG_START_S, ha_main_program(patch->design, w)->start.max_s));
+        const bool waits_enough = can_wait && w->min_ready_s >= wait_s;
 
         for (uint32_t k = 0; k < f->n_fixes; k++) {
             if (ha_rolls_out(patch->design, w, f->fix[k]) && rolls_too_fast(patch, w) &&
-                !(can_wait && w->min_ready_s >= wait_s)) {
+                !waits_enough) {
                 const char *why = TEXT("without a %s, the rollout of %s stops the next "
                                        "pod before the new one serves",
                                        lacking_probe(w), w->title);

@@ -445,15 +445,14 @@ static void note_daemons(struct ha_design *design)
     const bool has_list = ha_eks_addon_next(design->host_values, NULL) != NULL;
     const struct ha_node_usage each = ha_eks_daemons(design->host_values);
     const char *names = note_addons(design);
+    const char *subject = has_list ? "the add-ons' DaemonSets" : names;
     const char *daemons = sim_arena_printf(
         &design->arena, "%s are assumed to take %d pod slots and %dm CPU of each node",
-        has_list ? "the add-ons' DaemonSets" : names, (int)each.amount[2],
-        (int)each.amount[0]);
+        subject, (int)each.amount[2], (int)each.amount[0]);
 
     if (is_requested) {
         ha_design_note_as(design,
-                          ha_assumed(HA_MAJOR, "%s are %s the requests",
-                                     has_list ? "the add-ons' DaemonSets" : names,
+                          ha_assumed(HA_MAJOR, "%s are %s the requests", subject,
                                      are_included ? "included in" : "added to"),
                           "%s, which the specified requests %s", daemons,
                           are_included ? "include for today's nodes"

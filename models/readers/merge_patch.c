@@ -86,7 +86,7 @@ static void add_change(const struct differ *d, struct ha_yaml *patch, const char
     const bool is_merged =
         d->is_built_in && before != NULL && ha_yaml_count(before) > 0;
 
-    if (after->kind == HA_YAML_MAP && before != NULL && before->kind == HA_YAML_MAP) {
+    if (is_map(before) && is_map(after)) {
         add_changes(d, ha_tree_set_map(d->arena, patch, key), before, after);
     } else if (is_merged && strcmp(key, "containers") == 0 &&
                before->n == ha_yaml_count(after)) {

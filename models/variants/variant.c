@@ -27,8 +27,7 @@ const char *ha_replicas_title(struct sim_arena *arena, const struct ha_design *d
     if (w->etcd_form == HA_ETCD_SAMPLE) {
         return sim_arena_printf(arena, "a new %u-member etcd", n);
     }
-    if (n == w->replicas && w->etcd_form != HA_ETCD_SCALABLE &&
-        ha_count_voters(design, w) > n) {
+    if (n == w->replicas && ha_is_scattered(design, w)) {
         return sim_arena_printf(arena, "%u members in separate workloads",
                                 ha_count_voters(design, w));
     }

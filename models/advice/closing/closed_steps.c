@@ -189,8 +189,18 @@ static bool is_part_of(const struct ha_lint_finding *fix,
            (c->n_workloads > 1 || fix->workload == c->finding->workload);
 }
 
+static void add_unnamed(struct sim_arena *arena, const char *first,
+                        struct ha_words *named, const char **all)
+{
+    if (first != NULL && !ha_words_have(*named, first)) {
+        ha_words_add(named, arena, first);
+        ha_list_append(arena, all, "; ", first);
+    }
+}
+
 /* Returns what must precede a change, or NULL. It omits what an earlier change has
- * `named`, and adds the rest there. */
+ * `named`, and adds the rest there. The risk of a rollout depends on the rest of
+ * today's patch. That of a lock-out holds for a later change too. */
 static const char *preconditions_of(const struct ha_decision *d,
                                     const struct ha_listed_change *c,
                                     struct ha_words *named)
@@ -200,16 +210,14 @@ static const char *preconditions_of(const struct ha_decision *d,
 
     for (uint32_t i = 0; patch != NULL && i < patch->n; i++) {
         const struct ha_lint_finding *fix = &patch->finding[i];
-        const char *first = is_part_of(fix, c) ? ha_fix_precondition(patch, fix) : NULL;
 
-        if (first != NULL && !ha_words_have(*named, first)) {
-            ha_words_add(named, d->arena, first);
-            ha_list_append(d->arena, &all, "; ", first);
+        if (is_part_of(fix, c)) {
+            add_unnamed(d->arena, ha_fix_precondition(patch, fix), named, &all);
         }
     }
-    /* A change that waits for further nodes is not in today's patch. */
-    if (all == NULL && d->interim != NULL && patch != NULL && c->finding != NULL) {
-        return ha_against_lock_out(d->arena, patch->design, c->finding);
+    if (patch != NULL && c->finding != NULL) {
+        add_unnamed(d->arena, ha_against_lock_out(d->arena, patch->design, c->finding),
+                    named, &all);
     }
     return all;
 }

@@ -247,50 +247,61 @@ static size_t shared_length(const struct ha_closed_answer *a)
     return length;
 }
 
-static const char *short_name_of(const struct ha_decision *d,
-                                 const struct ha_closed_answer *a,
-                                 const struct ha_answer_row *r)
+/* Returns each row's ha_short_proposal_words, or NULL where two rows have the same. */
+static const char **short_proposals(const struct ha_decision *d,
+                                    const struct ha_closed_answer *a)
+{
+    const char **words = sim_arena_calloc(d->arena, a->n_rows, sizeof(*words));
+    const char **unique = sim_arena_calloc(d->arena, a->n_rows, sizeof(*unique));
+
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        words[i] = ha_short_proposal_words(d, ha_source_row(d, &a->row[i]));
+        unique[i] = words[i];
+        for (uint32_t k = 0; words[i] != NULL && k < i; k++) {
+            if (words[k] != NULL && strcmp(words[k], words[i]) == 0) {
+                unique[i] = unique[k] = NULL;
+            }
+        }
+    }
+    return unique;
+}
+
+static void shorten_name(const struct ha_decision *d, const struct ha_closed_answer *a,
+                         struct ha_answer_row *r, const char *proposal)
 {
     const struct ha_advice_row *source = ha_source_row(d, r);
-    const char *proposal = ha_short_proposal_words(d, source);
-
-    if (r->design.is_best_case) {
-        return r->name;
-    }
+    const char *shared = a->table.shared_name;
     const bool fixes_row_above = r > a->row && r[-1].design.source == source->written &&
                                  strcmp(r[-1].design.title, r->design.title) == 0;
 
-    if (fixes_row_above && strlen(r->name) > SHORT_NAME) {
-        return "same + fixes";
-    }
-    if (a->table.shared_name != NULL) {
-        return r->name + strlen(a->table.shared_name) + strlen(": ");
-    }
-    if (proposal == NULL) {
-        return r->name;
-    }
-    HA_FOR_ROWS(other, a) {
-        const char *its = ha_short_proposal_words(d, ha_source_row(d, other));
+    if (r->design.is_best_case) {
+        r->short_name = r->name;
+    } else if (fixes_row_above && strlen(r->name) > SHORT_NAME) {
+        r->short_name = "same + fixes";
+    } else if (proposal != NULL && shared == NULL) {
+        r->short_name = sim_arena_printf(d->arena, "%s%s", proposal,
+                                         r->design.has_fixes ? " + fixes" : "");
+    } else {
+        const size_t start = shared != NULL ? strlen(shared) + strlen(": ") : 0;
 
-        if (other != r && its != NULL && strcmp(its, proposal) == 0) {
-            return r->name;
-        }
+        SIM_CHECK(source->host_at < strlen(r->name) || source->host_at == 0);
+        r->short_name = r->name + start;
+        r->host_words = source->host_at > start ? r->name + source->host_at : NULL;
     }
-    return sim_arena_printf(d->arena, "%s%s", proposal,
-                            r->design.has_fixes ? " + fixes" : "");
 }
 
 static void shorten_names(const struct ha_decision *d, struct ha_closed_answer *a,
                           struct ha_answer_row *row)
 {
     const int length = (int)shared_length(a);
+    const char **proposal = short_proposals(d, a);
 
     if (length > 0) {
         a->table.shared_name =
             sim_arena_printf(d->arena, "%.*s", length, row->design.title);
     }
     for (uint32_t i = 0; i < a->n_rows; i++) {
-        row[i].short_name = short_name_of(d, a, &row[i]);
+        shorten_name(d, a, &row[i], proposal[i]);
     }
 }
 

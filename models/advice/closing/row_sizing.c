@@ -133,9 +133,7 @@ static void add_pods(struct ha_size_facts *facts, struct sim_arena *arena,
     facts->n_spare = (uint32_t)fdim(p->workload->replicas, ha_program_needs(p));
     facts->is_partitioned = p->copies.needed > 0;
     facts->has_uncounted = p->workload->n_counted > 0;
-    facts->is_scattered = design->reading != NULL &&
-                          p->workload->etcd_form != HA_ETCD_SCALABLE &&
-                          ha_count_voters(design, p->workload) > p->workload->replicas;
+    facts->is_scattered = ha_is_scattered(design, p->workload);
     facts->is_one_machine = design->host.is_dedicated && design->host.n_nodes == 1;
     facts->n_etcd_members = ha_etcd_members(design);
     facts->failed_zone = failed_zone_of(row);

@@ -50,6 +50,7 @@ struct ha_advice_row {
     const char *design; /* The design's name, such as "3 replicas". */
     const char *title;  /* The design's name for people, such as "3 replicas of db". */
     unsigned title_parts; /* What the title tells; see enum ha_title_part. */
+    size_t host_at;       /* as in struct ha_candidate */
     /* The index of the design's first row, which normally has no fixes. */
     uint32_t written;
     enum ha_row_origin origin;
@@ -169,6 +170,7 @@ struct ha_candidate {
 
     /* Only a proposal has the remaining fields (estimates/proposals.h). */
 
+    size_t host_at; /* The index of " on 6 nodes" in the name of a proposal, or 0. */
     /* Says what to do, such as "run 5 replicas on 6 nodes in 3 zones". */
     const char *action;
     const char *rule; /* The `rule` of the step that leads to the proposal, or NULL. */

@@ -254,6 +254,7 @@ void ha_estimates_list_rows(struct ha_estimates *e, uint32_t chosen)
         for (uint32_t i = e->row[d->row].written; i <= d->row; i++) {
             e->row[i].title = title_of(e, d);
             e->row[i].title_parts = d->title_parts;
+            e->row[i].host_at = d->host_at;
             e->row[i].studied_verdict = judge_study(e, d, &e->row[i]);
         }
     }

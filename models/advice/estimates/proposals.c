@@ -119,6 +119,7 @@ static void give_name(struct ha_estimates *e, struct ha_candidate *d,
     if (c->outside != NULL) {
         ha_words_add(&with, e->arena, c->outside);
     }
+    d->host_at = c->changes_nodes ? strlen(name) : 0;
     if (c->changes_nodes) {
         name = TEXT("%s on %u %s", name, host->workers.n,
                     host->workers.n < host->n_nodes ? "workers" : "nodes");

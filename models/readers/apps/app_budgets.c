@@ -124,8 +124,7 @@ static bool is_of_cluster_info(const struct ha_app *app, const struct ha_yaml *o
         ha_index_find(&input->index, "", "PodDisruptionBudget").n > 0) {
         return false;
     }
-    const char *slash = strrchr(file, '/');
-    const int n = slash != NULL ? (int)(slash + 1 - file) : 0;
+    const int n = (int)(ha_base_name(file) - file); /* the length of its folder */
     struct ha_hits pods = ha_index_find(&input->index, "", "Pod");
     const bool is_made =
         ha_yaml_get(object, "nines") != NULL || ha_app_is_adopted(object);

@@ -46,6 +46,11 @@ bool ha_is_of_etcd_sample(const struct ha_yaml *object)
            strcmp(object->place.file, HA_ETCD_SAMPLE_ORIGIN) == 0;
 }
 
+bool ha_part_is_etcd(const struct ha_app_part *part)
+{
+    return part->product != NULL && (part->product->flags & HA_PRODUCT_ETCD) != 0;
+}
+
 static bool runs_etcd(const struct ha_yaml *container)
 {
     const char *usual = ha_image_of_program(container);
@@ -388,8 +393,7 @@ static bool is_plain_etcd(const struct ha_app_part *part)
 /* The user may have said that it behaves in another way. */
 static bool is_read_as_etcd(const struct ha_app_part *part)
 {
-    return is_plain_etcd(part) && part->product != NULL &&
-           (part->product->flags & HA_PRODUCT_ETCD) != 0;
+    return is_plain_etcd(part) && ha_part_is_etcd(part);
 }
 
 static enum ha_etcd_sight peers_of(struct ha_app *app, const struct ha_app_part *part)
@@ -408,7 +412,7 @@ static enum ha_etcd_sight data_mount_of(struct ha_app *app,
 void ha_etcd_describe(struct ha_app *app, const struct ha_app_part *part,
                       struct ha_program *program)
 {
-    if (part->product == NULL || (part->product->flags & HA_PRODUCT_ETCD) == 0) {
+    if (!ha_part_is_etcd(part)) {
         return;
     }
     const struct ha_etcd_tuning tuning = ha_app_etcd_tuning(app, part);

@@ -34,6 +34,9 @@ enum ha_etcd_sight ha_etcd_data_mount(struct sim_arena *arena,
                                       const struct ha_app_objects *objects,
                                       const struct ha_yaml *workload);
 
+/* Is the part's product an etcd? */
+bool ha_part_is_etcd(const struct ha_app_part *part);
+
 /* Returns the number of members in its list of peers. Returns 0 if there is no list, or
  * if a variable may stand for further members. */
 uint32_t ha_etcd_count_listed(struct sim_arena *arena, const char *settings);

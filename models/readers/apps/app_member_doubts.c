@@ -10,16 +10,10 @@
 #include "models/design/object_keys.h"
 #include "models/readers/apps/app_parts.h"
 
-#define TEXT(...) sim_arena_printf(app->in.arena, __VA_ARGS__)
-
-/* Returns the path of a workload's settings, for --set. */
-static const char *path_of(struct ha_app *app, const struct ha_app_part *part)
-{
-    return TEXT("workloads.%s", ha_escaped_key(app->in.arena, part->workload.name));
-}
-
 static void doubt_rejoining(struct ha_app *app, const struct ha_app_part *part)
 {
+    struct sim_arena *arena = app->in.arena;
+
     if (part->workload.etcd_form != HA_ETCD_NO_VOLUMES ||
         strcmp(part->behaviour, "copies") != 0 ||
         ha_is_true_at(part->correction, "scales")) {
@@ -27,7 +21,8 @@ static void doubt_rejoining(struct ha_app *app, const struct ha_app_part *part)
     }
     const struct ha_guess guess = {
         .workload = &part->workload,
-        .taken = TEXT("%s.scales=true", path_of(app, part)),
+        .taken = sim_arena_printf(arena, "workloads.%s.scales=true",
+                                  ha_escaped_key(arena, part->workload.name)),
         .taken_words = "rejoins its etcd cluster after its pod is replaced (although "
                        "it has no volume)",
         .other_words = "cannot rejoin"};

@@ -516,8 +516,7 @@ static void read_opening(struct ha_app_part *part)
         ((part->traits & HA_PRODUCT_OPENS_ALONE) != 0 || behaves(part, "replicas"));
     /* etcd listens first, and only then reads its log and rejoins (etcd,
      * server/embed/etcd.go). So all of its start time lies after the port opens. */
-    w->probes.opens_at_once = part->product != NULL && behaves(part, "quorum") &&
-                              (part->product->flags & HA_PRODUCT_ETCD) != 0;
+    w->probes.opens_at_once = ha_part_is_etcd(part) && behaves(part, "quorum");
     w->hides_unready |= (has_script || w->probes.opens_at_once) && lacks_service;
 }
 
@@ -543,8 +542,8 @@ void ha_app_add_programs(struct ha_app *app, struct ha_app_part *part)
     part->workload.probes.may_stay_closed =
         (part->traits & HA_PRODUCT_MAY_STAY_CLOSED) != 0;
     /* etcd opens its port without a quorum. Others, such as Galera, may not. */
-    part->workload.probes.needs_peers = program.probe == HA_PROBE_QUORUM &&
-                                        (part->product->flags & HA_PRODUCT_ETCD) == 0;
+    part->workload.probes.needs_peers =
+        program.probe == HA_PROBE_QUORUM && !ha_part_is_etcd(part);
     if (program.probe == HA_PROBE_QUORUM &&
         !(w->probes.needs_peers ? w->ready_lost.is_set : probes_health(part))) {
         program.probe = HA_PROBE_PROCESS; /* no readiness probe asks for the quorum */

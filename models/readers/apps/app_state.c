@@ -365,11 +365,6 @@ void ha_app_read_scaling(struct ha_app *app, struct ha_app_part *part)
 
 /* ---- members ---- */
 
-static bool is_etcd(const struct ha_app_part *part)
-{
-    return (part->product->flags & HA_PRODUCT_ETCD) != 0;
-}
-
 /* The number that the product's setting gives, or that of the pods which the settings
  * name if it is a list. 0 if nothing is known, as when a script makes the list. */
 static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_part *part)
@@ -393,7 +388,7 @@ static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_par
                   sim_arena_printf(arena, "%s%u", name, n)) != NULL) {
         n++;
     }
-    if (n == 0 && is_etcd(part) && !ha_etcd_adds_members(part->settings)) {
+    if (n == 0 && ha_part_is_etcd(part) && !ha_etcd_adds_members(part->settings)) {
         /* A list of other names still shows that it is too short for these pods. */
         const uint32_t n_listed = ha_etcd_count_listed(arena, part->settings);
 
@@ -522,7 +517,7 @@ static void read_standalone(struct ha_app *app, struct ha_app_part *part,
 static bool may_join(const struct ha_app_part *part, uint32_t n)
 {
     return n > part->workload.replicas / 2 &&
-           (!is_etcd(part) || ha_etcd_adds_members(part->settings));
+           (!ha_part_is_etcd(part) || ha_etcd_adds_members(part->settings));
 }
 
 /* A chart writes its list anew for another size, so a what-if may grow a cluster. A

@@ -38,15 +38,13 @@ static const struct {
 /* Does the first word of the text name one of the programs, with or without a path? */
 static bool runs(const char *text, const char *programs)
 {
-    struct ha_piece word = {text, strcspn(text, " \n")};
+    const char *end = text + strcspn(text, " \n");
+    const char *name = end;
 
-    for (const char *at = text; at < word.text + word.length; at++) {
-        if (*at == '/') {
-            word =
-                (struct ha_piece){at + 1, word.length - (size_t)(at + 1 - word.text)};
-        }
+    while (name > text && name[-1] != '/') {
+        name--;
     }
-    return ha_piece_is(word, programs);
+    return ha_piece_is((struct ha_piece){name, (size_t)(end - name)}, programs);
 }
 
 /* Returns the script that the container gives to a shell, or NULL. */
