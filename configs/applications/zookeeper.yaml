@@ -22,7 +22,12 @@ spec:
       containers:
         - name: zk
           image: zookeeper:3.9
-          env: [{name: ZOO_TICK_TIME, value: "2000"}]
+          env:
+            - {name: ZOO_TICK_TIME, value: "2000"}
+            - name: ZOO_SERVERS
+              value: >-
+                server.1=zk-0.zk:2888:3888;2181 server.2=zk-1.zk:2888:3888;2181
+                server.3=zk-2.zk:2888:3888;2181
           readinessProbe:
             tcpSocket: {port: 2181}
             periodSeconds: 5

@@ -7,6 +7,8 @@ recognise:
   - {images: [cassandra], marks: [SEEDS=]}
   - {images: [scylla, scylladb], marks: [SEEDS=]}
 behaviour: copies
+joining: # A node finds the ring through its seeds.
+  missing: {marks: ["SEEDS=localhost ", "SEEDS=127.0.0.1 "]}
 traits: [holdsState]
 store: cassandra
 cluster: [CLUSTER_NAME=]

@@ -8,6 +8,10 @@ recognise:
   - mainImages: [clickhouse-keeper]
   - {images: [clickhouse, clickhouse-server], marks: ["component=keeper "]}
 behaviour: quorum
+members: ["</id> <hostname>", "</id><hostname>"]
+joining: # ClickHouse, "ClickHouse Keeper": raft_configuration lists the quorum
+  missing: {unless: [raft_configuration]}
+  later: {marks: [enable_reconfiguration>true, enable_reconfiguration>1]}
 traits: [holdsState, standsAlone]
 store: clickhouse
 failover: {range: [1s, 2s]}

@@ -6,6 +6,8 @@ name: clickhouse
 title: ClickHouse
 recognise: {images: [clickhouse, clickhouse-server], unless: ["component=keeper "]}
 behaviour: copies
+joining: # Replicas find each other only through Keeper or ZooKeeper.
+  missing: {unless: ["keeper*"]}
 traits: [holdsState]
 store: clickhouse
 copies: {count: all, needs: 1, shard: [altinity.com/shard=, " shard="]}

@@ -9,6 +9,8 @@ recognise:
   marks: [--join=, "cockroach start ", " start --"]
   unless: [start-single-node]
 behaviour: copies
+joining: # Cockroach Labs, "cockroach start"
+  missing: {unless: ["join*"]}
 traits: [holdsState, readinessNeedsPeers]
 store: cockroachdb
 releases: true

@@ -10,6 +10,8 @@ recognise:
   moreMarks: [server=true, bootstrap_expect, " -server=", "app=consul ", "name=consul "]
 behaviour: quorum
 members: [bootstrap_expect=]
+joining: # Consul, "Join parameters": by default, an agent joins no other
+  missing: {unless: ["join*"]}
 traits: [holdsState, readinessNeedsPeers]
 failover:
   range: [4s, 15s]

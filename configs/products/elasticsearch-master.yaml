@@ -11,6 +11,12 @@ recognise:
   - {images: [elasticsearch, elasticsearch-oss, opensearch], marks: [node.data=false],
      unless: [node.master=false]}
 behaviour: quorum
+voters: # Elastic, "Zen Discovery" (6.8). Version 7 ignores the setting.
+  if: {unless: ["image=elasticsearch* tag=7", "image=opensearch"]}
+  setting: [minimum_master_nodes=]
+joining: # Elastic, "Discovery": by default, a node looks only on its own host
+  missing: {unless: [seed_hosts, seed_providers, unicast, hosts_provider, CLUSTER_HOSTS=,
+                     DISCOVERY_SERVICE=]}
 traits: [holdsState, seesExit, opensAlone, mayBeDeployment]
 store: elasticsearch
 cluster: [k8s.elastic.co/cluster-name=, " cluster.name=", SEARCH_CLUSTER_NAME=]

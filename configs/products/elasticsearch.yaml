@@ -11,6 +11,12 @@ recognise:
   - {images: [elasticsearch, elasticsearch-oss, opensearch],
      unless: [node.roles=, node.data=false, discovery.type=single-node]}
 behaviour: copies
+voters: # Elastic, "Zen Discovery" (6.8). Version 7 ignores the setting.
+  if: {unless: ["image=elasticsearch* tag=7", "image=opensearch"]}
+  setting: [minimum_master_nodes=]
+joining: # Elastic, "Discovery": by default, a node looks only on its own host
+  missing: {unless: [seed_hosts, seed_providers, unicast, hosts_provider, CLUSTER_HOSTS=,
+                     DISCOVERY_SERVICE=]}
 traits: [holdsState, seesExit, opensAlone]
 store: elasticsearch
 cluster: [k8s.elastic.co/cluster-name=, " cluster.name=", SEARCH_CLUSTER_NAME=]

@@ -9,6 +9,14 @@ recognise:
   - images: [mariadb-galera, percona-xtradb-cluster]
   - {images: ["mariadb*", "mysql*", "percona*"], marks: ["gcomm://", wsrep_cluster_address]}
 behaviour: copies
+joining: # An empty gcomm:// starts a new cluster: Galera, "wsrep_cluster_address"
+  missing:
+    - unless: ["gcomm://", cluster_address, CLUSTER_JOIN=, PXC_SERVICE=, DISCOVERY_SERVICE=,
+               peer-list, peer-finder]
+    - marks: ["GALERA_CLUSTER_ADDRESS=gcomm:// "]
+    - marks: ["wsrep_cluster_address=gcomm:// "]
+      unless: [GALERA_CLUSTER_ADDRESS=, CLUSTER_JOIN=, PXC_SERVICE=, DISCOVERY_SERVICE=,
+               peer-list, peer-finder, "gcomm://$", "gcomm://*,"]
 traits: [holdsState, readinessNeedsPeers]
 store: galera
 releases: true

@@ -16,6 +16,10 @@ recognise:
     unless: ["process.roles=*controller"]
 behaviour: copies
 members: [quorum.voters=]
+joining: # Kafka, "KRaft": controllers are found by their voters or bootstrap servers
+  missing:
+    - unless: [quorum.voters, quorum.bootstrap.servers, zookeeper.connect, "STRIMZI*"]
+    - marks: [quorum.bootstrap.servers=localhost, zookeeper.connect=localhost]
 traits: [holdsState]
 store: kafka
 cluster: [strimzi.io/cluster=]

@@ -9,6 +9,10 @@ recognise:
   unless: ["component=broker "]
 behaviour: quorum
 members: [quorum.voters=]
+joining: # Kafka, "KRaft": controllers are found by their voters or bootstrap servers
+  missing:
+    - unless: [quorum.voters, quorum.bootstrap.servers, "STRIMZI*"]
+    - marks: [quorum.bootstrap.servers=localhost]
 traits: [holdsState]
 store: kafka
 cluster: [strimzi.io/cluster=]

@@ -8,6 +8,8 @@ recognise:
   images: [nats]
   marks: ["jetstream={", jetstream=enable, --jetstream, " -js="]
 behaviour: quorum
+joining: # NATS, "Clustering": a server solicits only its routes
+  missing: {unless: [routes]}
 traits: [holdsState, opensAlone]
 failover: {range: [4s, 9s], mean: 5.7s, meanOfFive: 5s}
 source: election time-out of 4 to 9 s; nats-io/nats-server server/raft.go

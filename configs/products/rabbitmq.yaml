@@ -6,6 +6,8 @@ name: rabbitmq
 title: RabbitMQ quorum queues
 recognise: {images: [rabbitmq]}
 behaviour: quorum
+joining: # RabbitMQ, "Cluster Formation and Peer Discovery"
+  missing: {unless: ["cluster*", "peer_discovery*", "peers*", "join*", "seeds*"]}
 traits: [holdsState, seesExit]
 failover: {range: [6.4s, 10s], mean: 7.5s, resume: [0.1s, 0.5s]}
 scaling:

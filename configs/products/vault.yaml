@@ -10,6 +10,11 @@ recognise:
   marks: [storage "raft", "storage={raft", "storage={ raft"]
   moreMarks: [" seal ", "seal={", VAULT_SEAL_TYPE=]
 behaviour: quorum
+joining: # Vault, "operator raft": with a cluster address, servers may be joined by hand
+  missing:
+    - unless: [retry_join, raft join, cluster_addr]
+    - marks: ["cluster_addr=*//127.0.0.1", "cluster_addr=*//localhost"]
+      unless: [retry_join, VAULT_CLUSTER_ADDR=]
 traits: [holdsState, opensAlone]
 failover:
   range: [4s, 15s]

@@ -13,6 +13,12 @@ refuse: {marks: [":observer"]}
 because: some of its servers are observers
 behaviour: quorum
 members: [ZOO_SERVERS=, ZOOKEEPER_SERVERS=, server.1=]
+joining:
+  # Without servers, the official image lists only localhost (its docker-entrypoint.sh).
+  missing:
+    unless: [ZOO_SERVERS=, ZOOKEEPER_SERVERS=, server.1=, server.0=, server.$, server.%,
+             dynamicConfigFile, ZK_REPLICAS=, ZOOKEEPER_NODE_COUNT=, --servers=]
+  later: {marks: [reconfigEnabled=true, RECONFIG_ENABLED=yes]} # "Dynamic Reconfiguration"
 traits: [holdsState, seesExit, opensAlone]
 failover:
   range: [9.2s, 10.2s]

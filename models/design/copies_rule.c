@@ -104,7 +104,11 @@ bool ha_copies_suffice(const struct ha_design *design, const struct ha_program *
             add_workload(&voters, HA_DOMAIN_NONE, other->workload, census);
         }
     }
-    if (c->electorate != NULL && !has_majority(&voters)) {
+    const bool has_votes =
+        has_majority(&voters) &&
+        voters.n_members - voters.n_lost >= least(program->voters, voters.n_members);
+
+    if (c->electorate != NULL && !has_votes) {
         return false;
     }
     if (c->group == NULL) {

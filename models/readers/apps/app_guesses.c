@@ -32,8 +32,7 @@
 #include "models/readers/apps/app_settings.h"
 #include "sim/check.h"
 
-#define RESOURCE_NAME  "nines.resource.object.metadata.name"
-#define MAJORITY_MARKS "w=majority|writeconcern=majority|?w=2|&w=2|?w=3|&w=3"
+#define RESOURCE_NAME "nines.resource.object.metadata.name"
 
 #define NO_GUESS ((struct ha_guess){.workload = NULL})
 /* One for each workload, and those of ha_app_list_doubts. */
@@ -213,13 +212,31 @@ static const char *why_separate(struct ha_app *app, const struct ha_app_part *pa
         ha_is_true_at(part->correction, "scales")) {
         return NULL;
     }
-    if (ha_app_lacks_peers(app, part)) {
+    if (part->has_unlisted) {
+        return "its list of members omits some of them";
+    }
+    if (w->n_counted == 0 && ha_app_lacks_peers(app, part)) {
         return "its settings name no cluster";
     }
     if (part->product == NULL && part->has_service) {
         return ha_app_why_separate(app, part);
     }
     return NULL;
+}
+
+/* The setting with which the part needs every pod, or NULL if there is none. For a
+ * store with copies, `needs` counts copies, and mere voters have none. */
+static const char *every_pod(struct ha_app *app, const struct ha_app_part *part)
+{
+    const char *name = part->workload.name;
+
+    if (strcmp(part->behaviour, "copies") != 0) {
+        return setting(app, name, TEXT("needs=%u", part->workload.replicas));
+    }
+    return strcmp(part->product->behaviour, "copies") == 0
+               ? TEXT("%s,%s", setting(app, name, "copies=1"),
+                      setting(app, name, "needs=1"))
+               : NULL;
 }
 
 /* Do the pods of a Deployment or of a known product share their data? */
@@ -235,7 +252,7 @@ static struct ha_guess guess_separate(struct ha_app *app,
     return (struct ha_guess){
         .workload = w,
         .taken = setting(app, w->name, "scales=true"),
-        .other = setting(app, w->name, TEXT("needs=%u", w->replicas)),
+        .other = every_pod(app, part),
         .taken_words = TEXT("shares data between its pods (although %s)", why),
         .other_words = "needs every pod"};
 }
@@ -371,43 +388,37 @@ static struct ha_guess guess_voters(struct ha_app *app, const struct ha_app_part
         .other_words = "may share a node or zone with an arbiter"};
 }
 
-/* ---- writes that wait for a majority ---- */
+/* ---- writes that wait for other members ---- */
 
-/* Does a write wait for more members than the primary? MongoDB's manual says that it
- * does in a shard ("Replica Set Arbiter"), and by default if more than a majority hold
- * data ("Default MongoDB Read Concerns/Write Concerns"). Else a client must ask. */
-static bool awaits_majority(const struct ha_app *app, const struct ha_app_part *store)
+/* A write may wait for more pods than an election, and an arbiter acknowledges none
+ * ("Write Concern for Replica Sets"). It is only a doubt, because a client may just
+ * read, and a hidden member counts as an arbiter, but has data. */
+static struct ha_guess guess_writes(struct ha_app *app, const struct ha_app_part *part)
 {
-    const struct ha_workload *w = &store->workload;
+    const struct ha_workload *w = &part->workload;
+    const bool is_replica_set =
+        strcmp(part->behaviour, "quorum") == 0 &&
+        (w->n_arbiters > 0 || ha_settings_have(part->settings, " image=*mongo"));
 
-    if (w->replicas - w->n_arbiters > w->replicas / 2 + 1 ||
-        ha_settings_have(store->settings, "shardsvr")) {
-        return true;
+    if (!is_replica_set || is_given(part, "needs")) {
+        return NO_GUESS;
     }
-    for (const struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
-        for (const struct ha_app_mention *m = p->mention; m != NULL; m = m->next) {
-            if (p->is_needed && m->service->part[0] == store &&
-                ha_settings_have(p->settings, MAJORITY_MARKS)) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* An arbiter acknowledges no write, so the members alone must make up the majority.
- * It is only a doubt, because a hidden member counts as an arbiter, but has data. */
-static struct ha_guess guess_writes(struct ha_app *app, const struct ha_workload *w)
-{
     const uint32_t majority = w->replicas / 2 + 1;
-    const double needed = fmin(majority + w->n_arbiters, w->replicas);
+    const uint32_t awaited = ha_app_awaited_members(app, part);
+    const double needed = fmin(awaited + w->n_arbiters, w->replicas);
 
+    if (needed <= majority) {
+        return NO_GUESS;
+    }
     return (struct ha_guess){
         .workload = w,
         .taken = setting(app, w->name, TEXT("needs=%u", majority)),
         .other = setting(app, w->name, TEXT("needs=%.0f", needed)),
-        .taken_words = "needs only a majority of votes (although its write concern "
-                       "waits for members with data, which an arbiter is not)",
+        .taken_words =
+            TEXT("needs only a majority of votes (although its write concern waits "
+                 "for %s)",
+                 w->n_arbiters > 0 ? "members with data, which an arbiter is not"
+                                   : TEXT("%u members", awaited)),
         .other_words =
             TEXT("needs %.0f of its %u pods for such writes", needed, w->replicas)};
 }
@@ -514,10 +525,10 @@ struct ha_guess ha_app_guess_store(struct ha_app *app, const struct ha_app_part 
     const struct ha_guess needs =
         part->n_listed > 0 ? guess_members(app, part) : guess_needs(app, part);
     const char *resource = ha_yaml_text_at(part->object, RESOURCE_NAME);
+    const struct ha_guess writes = guess_writes(app, part);
 
-    if (needs.taken == NULL && part->workload.n_arbiters > 0 &&
-        !is_given(part, "needs") && awaits_majority(app, part)) {
-        return guess_writes(app, &part->workload);
+    if (needs.taken == NULL && writes.taken != NULL) {
+        return writes;
     }
     if (needs.taken == NULL && part->has_loose_voters) {
         return guess_voters(app, part);

@@ -20,6 +20,7 @@
  *   app_traffic.c    load balancers and ingress controllers
  *   app_webhooks.c   admission webhooks
  *   app_state.c      whether more pods are safe
+ *   app_members.c    which pods are members of a quorum
  *   app_guesses.c    how many pods of an unknown store are needed
  *   app_quota.c      ResourceQuotas
  *   app_budgets.c    PodDisruptionBudgets
@@ -122,6 +123,8 @@ struct ha_app_part {
     bool has_loose_voters;
     /* The members that its settings count, if the input has fewer pods; else 0. */
     uint32_t n_listed;
+    /* True if its list of members omits pods, which may have been added by hand. */
+    bool has_unlisted;
     /* True for a quorum on a hostPath, whose pods nothing ties to their nodes. */
     bool may_leave_folder;
     bool has_store; /* True if the part holds the data of a control plane. */
@@ -392,11 +395,15 @@ void ha_app_read_scaling(struct ha_app *app, struct ha_app_part *part);
  * than the input has pods, it sets `n_listed`. */
 void ha_app_count_members(struct ha_app *app, struct ha_app_part *part,
                           struct ha_program *program);
+/* Returns the members with data that a write to this replica set of MongoDB waits for:
+ * the most that its default or any needed client asks for. */
+uint32_t ha_app_awaited_members(const struct ha_app *app,
+                                const struct ha_app_part *store);
 /* Returns the reason why the part's pods each have their own data, and so cannot
  * replace each other. Returns NULL if there is no sign of that. */
 const char *ha_app_why_separate(const struct ha_app *app,
                                 const struct ha_app_part *part);
-/* Is the part a RabbitMQ whose settings do not join its pods into a cluster? */
+/* Is the part a product whose settings do not join its pods into a cluster? */
 bool ha_app_lacks_peers(const struct ha_app *app, const struct ha_app_part *part);
 /* Is the part a database in which no replica takes over from the primary? Call this
  * only for a part without a known product. */

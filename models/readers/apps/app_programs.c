@@ -520,6 +520,17 @@ static void read_opening(struct ha_app_part *part)
     w->hides_unready |= (has_script || w->probes.opens_at_once) && lacks_service;
 }
 
+/* A setting may ask for more votes than a majority, and a quorum then needs them. */
+static void need_voters(struct ha_program *program)
+{
+    const uint32_t n = program->workload->replicas;
+
+    if (program->voters > n / 2 + 1 && program->voters > program->needed) {
+        program->needed = program->voters < n ? program->voters : n;
+    }
+    program->voters = 0;
+}
+
 void ha_app_add_programs(struct ha_app *app, struct ha_app_part *part)
 {
     const struct ha_workload *w = &part->workload;
@@ -534,6 +545,8 @@ void ha_app_add_programs(struct ha_app *app, struct ha_app_part *part)
     }
     if (behaves(part, "copies")) {
         ha_app_describe_copies(app, part, &program);
+    } else if (behaves(part, "quorum")) {
+        need_voters(&program);
     }
     read_opening(part);
     if (w->probes.opens_at_once) {

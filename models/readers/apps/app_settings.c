@@ -531,6 +531,23 @@ double ha_settings_least(const char *settings, const char *names, double most)
     return most;
 }
 
+double ha_settings_most(const char *settings, const char *names, double least)
+{
+    for (const char *mark = names; mark != NULL && *mark != '\0';) {
+        const char *from = settings;
+
+        for (const char *at = find(settings, &from, mark); at != NULL;
+             at = find(settings, &from, mark)) {
+            const double number = isdigit((unsigned char)*at) ? strtod(at, NULL) : 0;
+
+            least = number > least ? number : least;
+        }
+        mark += strcspn(mark, "|");
+        mark += *mark == '|';
+    }
+    return least;
+}
+
 double ha_settings_seconds(const char *settings, const char *names, double usual_s)
 {
     const char *value = find_value(settings, names, true);

@@ -65,6 +65,9 @@ double ha_settings_number(const char *settings, const char *names, double usual)
  * `most`. */
 double ha_settings_least(const char *settings, const char *names, double most);
 
+/* Returns the largest number that follows any of the marks, but at least `least`. */
+double ha_settings_most(const char *settings, const char *names, double least);
+
 /* As ha_settings_number, for a duration such as 15s or 1m, in seconds. */
 double ha_settings_seconds(const char *settings, const char *names, double usual_s);
 

@@ -10,17 +10,15 @@
  * Recognising a product vouches for nothing. Only its file can say that more pods are
  * safe, or that its folders are disposable.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "models/design/live_pods.h"
 #include "models/readers/apps/app_data.h"
-#include "models/readers/apps/app_etcd.h"
 #include "models/readers/apps/app_hosts.h"
+#include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_purpose.h"
 #include "models/readers/apps/app_settings.h"
 #include "models/text/shown_values.h"
-#include "models/text/number_text.h"
 #include "models/text/file.h"
 
 #define CLUSTER_MARKS                                                                  \
@@ -149,8 +147,8 @@ static bool keeps_folder(const struct ha_app *app, const struct ha_app_part *par
 
 /* Its name and labels, which stand before its containers, are no evidence. Nor is the
  * domain of all Services. */
-static bool containers_have(const struct ha_app *app, const struct ha_app_part *part,
-                            const char *marks)
+static const char *container_settings(const struct ha_app *app,
+                                      const struct ha_app_part *part)
 {
     const char *from = strstr(part->settings, " mainimage=");
     char *own = sim_arena_strdup(app->in.arena, from != NULL ? from : "");
@@ -158,29 +156,38 @@ static bool containers_have(const struct ha_app *app, const struct ha_app_part *
     for (char *at = own; (at = strstr(at, "clusterlocal")) != NULL;) {
         *at = '?';
     }
-    return ha_settings_have(own, marks);
+    return own;
 }
 
-/* Do its settings speak of a cluster, or name its first pod? */
+static bool containers_have(const struct ha_app *app, const struct ha_app_part *part,
+                            const char *marks)
+{
+    return ha_settings_have(container_settings(app, part), marks);
+}
+
+static bool names_first_pod(const struct ha_app *app, const struct ha_app_part *part)
+{
+    const char *first = sim_arena_printf(
+        app->in.arena, "%s-0", ha_yaml_text_at(part->object, "metadata.name"));
+
+    return containers_have(app, part, ha_settings_mark(app->in.arena, first));
+}
+
 static bool is_joined(const struct ha_app *app, const struct ha_app_part *part)
 {
-    const char *first = ha_settings_mark(
-        app->in.arena,
-        sim_arena_printf(app->in.arena, "%s-0",
-                         ha_yaml_text_at(part->object, "metadata.name")));
-
-    return containers_have(app, part, CLUSTER_MARKS) ||
-           containers_have(app, part, first);
+    return containers_have(app, part, CLUSTER_MARKS) || names_first_pod(app, part);
 }
 
-/* An operator joins its pods, and a user's product file is trusted. */
+/* An operator joins its pods, and a product that the user names is trusted. */
 bool ha_app_lacks_peers(const struct ha_app *app, const struct ha_app_part *part)
 {
-    return part->product != NULL && !part->product->is_given &&
-           ha_settings_have(part->settings, " image=rabbitmq ") &&
+    return part->product != NULL && part->product->joining.missing != NULL &&
            ha_yaml_get(part->object, "apiVersion") != NULL &&
            ha_owner_of(part->object) == NULL &&
-           ha_yaml_get(part->correction, "product") == NULL && !is_joined(app, part);
+           ha_yaml_get(part->correction, "product") == NULL &&
+           ha_product_holds(part->product->joining.missing,
+                            container_settings(app, part)) &&
+           !names_first_pod(app, part);
 }
 
 /* The usual databases fail over only as another product, such as Patroni. Any store
@@ -311,7 +318,7 @@ static const char *why_not_more(const struct ha_app *app,
         return "only one node can mount its volume";
     }
     return ha_app_lacks_peers(app, part)
-               ? "nothing joins its pods, so each would be a separate broker"
+               ? "nothing joins its pods, so each would be a separate server"
                : NULL;
 }
 
@@ -361,213 +368,4 @@ void ha_app_read_scaling(struct ha_app *app, struct ha_app_part *part)
     if (!ha_read_bool(&app->in, part->correction, "scales", why == NULL)) {
         part->workload.why_not_more = why != NULL ? why : "the overlay says so";
     }
-}
-
-/* ---- members ---- */
-
-/* The number that the product's setting gives, or that of the pods which the settings
- * name if it is a list. 0 if nothing is known, as when a script makes the list. */
-static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_part *part)
-{
-    const char *value = ha_settings_word(arena, part->settings, part->product->members);
-    const char *name =
-        ha_settings_mark(arena, ha_yaml_text_at(part->object, "metadata.name"));
-    uint32_t n = 0;
-
-    if (value == NULL || name == NULL) {
-        return 0;
-    }
-    if (ha_has_only_digits(value)) {
-        return strlen(value) <= 2 ? (uint32_t)strtoul(value, NULL, 10) : 0;
-    }
-    if (strchr(value, ',') == NULL && ha_has_any(value, "localhost|127.0.0.1")) {
-        return 1;
-    }
-    while (n < part->workload.replicas &&
-           strstr(n == 0 ? value : part->settings,
-                  sim_arena_printf(arena, "%s%u", name, n)) != NULL) {
-        n++;
-    }
-    if (n == 0 && ha_part_is_etcd(part) && !ha_etcd_adds_members(part->settings)) {
-        /* A list of other names still shows that it is too short for these pods. */
-        const uint32_t n_listed = ha_etcd_count_listed(arena, part->settings);
-
-        return n_listed < part->workload.replicas ? n_listed : 0;
-    }
-    return n;
-}
-
-/* Do the settings have the DNS name of this pod of a StatefulSet? */
-static bool names_pod(struct sim_arena *arena, const char *settings,
-                      const struct ha_yaml *set, uint32_t ordinal)
-{
-    const char *name = sim_arena_printf(arena, "%s-%u.%s", ha_app_name(set), ordinal,
-                                        ha_yaml_text_at(set, "spec.serviceName"));
-
-    return ha_settings_have(settings, ha_settings_mark(arena, name));
-}
-
-/* All members that the settings count, whether or not they have pods. A list may have
- * commas, a range such as NAME-{0...3}, DNS names, or keys such as server.4. */
-static uint32_t listed_members(struct sim_arena *arena, const struct ha_app_part *part,
-                               const char *list)
-{
-    const char *range = ha_settings_mark(
-        arena, sim_arena_printf(arena, "%s-{0...", ha_app_name(part->object)));
-    uint32_t n = (uint32_t)(ha_settings_number(part->settings, range, -1) + 1);
-
-    if (n == 0 && counted_members(arena, part) > 0) {
-        n = ha_count_entries(list);
-    }
-    while (names_pod(arena, part->settings, part->object, n) ||
-           strstr(part->settings, sim_arena_printf(arena, "server%u=", n + 1))) {
-        n++;
-    }
-    return n;
-}
-
-/* Did a flag or a fix change the number of pods? */
-static bool is_resized(const struct ha_app *app, const struct ha_app_part *part)
-{
-    const struct ha_yaml *written = ha_yaml_at(part->object, "spec.replicas");
-
-    return (written != NULL && written->is_edited) ||
-           (app->request->replicas > 0 &&
-            part->workload.replicas != strtoul(ha_yaml_text(written, "1"), NULL, 10));
-}
-
-/* Members may be in further StatefulSets: those that the list names or, for a mere
- * number, those with the same image. The slice of an audit may lack them. */
-static uint32_t count_member_pods(const struct ha_app *app,
-                                  const struct ha_app_part *part, bool is_number)
-{
-    const struct ha_app_request *r = app->request;
-    const struct ha_yaml *all =
-        r->slice != NULL && r->input != NULL ? r->input->list : app->objects.list;
-    uint32_t n = part->workload.replicas;
-
-    for (uint32_t i = 0; i < all->n; i++) {
-        const struct ha_yaml *set = all->item[i];
-
-        if (ha_app_is(set, "StatefulSet") && ha_app_are_near(set, part->object) &&
-            strcmp(ha_app_name(set), ha_app_name(part->object)) != 0 &&
-            (is_number ? strcmp(ha_app_image(&(struct ha_app_part){.object = set}),
-                                ha_app_image(part)) == 0
-                       : names_pod(app->in.arena, part->settings, set, 0))) {
-            n += (uint32_t)strtoul(ha_yaml_text(ha_yaml_at(set, "spec.replicas"), "1"),
-                                   NULL, 10);
-        }
-    }
-    return n;
-}
-
-/* A member without a pod still counts towards the majority. A what-if is assumed to
- * shorten the list. If it takes the user to say that the pods form a quorum, their
- * list may stand anywhere in the settings. */
-static void find_missing_members(struct ha_app *app, struct ha_app_part *part)
-{
-    struct sim_arena *arena = app->in.arena;
-    const char *list = ha_settings_word(arena, part->settings, part->product->members);
-    const bool has_list = list != NULL && list[0] != '\0';
-    const char *told = ha_yaml_text(ha_yaml_get(part->correction, "behaviour"), "");
-
-    if (!has_list && strcmp(told, "quorum") != 0) {
-        return;
-    }
-    const bool is_number = has_list && ha_has_only_digits(list);
-    const uint32_t n =
-        is_number ? counted_members(arena, part) : listed_members(arena, part, list);
-    const uint32_t n_pods =
-        n > part->workload.replicas ? count_member_pods(app, part, is_number) : n;
-
-    if (n > n_pods && is_resized(app, part)) {
-        ha_design_note_as(
-            app->design,
-            ha_assumed(HA_MAJOR, "%s has %u member%s", part->workload.name, n_pods,
-                       n_pods == 1 ? "" : "s"),
-            "%.60s is assumed to have %u member%s, although it is configured for %u",
-            part->workload.name, n_pods, n_pods == 1 ? "" : "s", n);
-    } else if (n > n_pods) {
-        part->n_listed = n;
-    }
-}
-
-/* A client may have its data on any of the pods, so all of them are needed. */
-static void read_standalone(struct ha_app *app, struct ha_app_part *part,
-                            struct ha_program *program)
-{
-    struct ha_workload *w = &part->workload;
-
-    w->why_not_more = "it has no peers, so each pod would be a separate store";
-    if (ha_is_true_at(part->correction, "scales")) {
-        ha_design_warn(
-            app->design,
-            "scales has no effect on %.60s: an etcd cluster needs a StatefulSet",
-            w->name);
-    }
-    if (w->replicas > 1) {
-        w->n_counted = 1;
-        program->needed = w->replicas;
-    }
-}
-
-/* May the pods beyond the n that the settings count be members too? Some products only
- * start with that many, as Consul does with -bootstrap-expect. But an etcd that its own
- * list omits exits at once (server/config/config.go, hasLocalMember). */
-static bool may_join(const struct ha_app_part *part, uint32_t n)
-{
-    return n > part->workload.replicas / 2 &&
-           (!ha_part_is_etcd(part) || ha_etcd_adds_members(part->settings));
-}
-
-/* A chart writes its list anew for another size, so a what-if may grow a cluster. A
- * single member is no cluster: each further pod may start one of its own. */
-void ha_app_count_members(struct ha_app *app, struct ha_app_part *part,
-                          struct ha_program *program)
-{
-    struct ha_workload *w = &part->workload;
-    const uint32_t n = strcmp(part->behaviour, "quorum") == 0 &&
-                               ha_yaml_get(part->correction, "scales") == NULL
-                           ? counted_members(app->in.arena, part)
-                           : 0;
-
-    w->etcd_form = ha_app_etcd_form(app, part);
-    ha_etcd_name_assumptions(app, part);
-    if (w->etcd_form == HA_ETCD_SAMPLE) {
-        return; /* A new cluster lists all its members. */
-    }
-    if (w->etcd_form == HA_ETCD_STANDALONE) {
-        read_standalone(app, part, program);
-        return;
-    }
-    if (part->product != NULL && !ha_is_true_at(part->correction, "scales")) {
-        find_missing_members(app, part);
-    }
-    if (n == 1 && w->why_not_more == NULL) {
-        w->why_not_more = "its settings count one member, so set the number of members "
-                          "in its chart";
-    }
-    if (n == 0 || n >= w->replicas) {
-        return;
-    }
-    if (may_join(part, n) || (n > 1 && is_resized(app, part))) {
-        ha_design_note_as(
-            app->design,
-            ha_assumed(HA_MAJOR, "all %u pods of %s are members", w->replicas, w->name),
-            "all %u pods of %.60s are assumed to be members, although it is configured "
-            "for %u",
-            w->replicas, w->name, n);
-        return;
-    }
-    w->n_counted = n;
-    program->needed = w->replicas - (n - 1) / 2;
-    ha_design_warn_as(app->design,
-                      ha_brief(HA_NOTE_WARNING, HA_DECISIVE,
-                               "the configuration of %s includes only %u of its %u "
-                               "pods",
-                               w->name, n, w->replicas),
-                      "%.60s is configured for %u member%s, so additional pods add no "
-                      "redundancy. Configure it to include every pod, or assume that "
-                      "it does: --set workloads.%.60s.scales=true",
-                      w->name, n, n == 1 ? "" : "s", w->name);
 }

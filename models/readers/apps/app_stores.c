@@ -442,8 +442,9 @@ void ha_app_describe_copies(struct ha_app *app, struct ha_app_part *part,
             n_voters += part->store->part[i]->workload.replicas;
         }
     }
-    if (n_voters > 0 && (n_voters - 1) / 2 < spare) {
-        spare = (n_voters - 1) / 2;
+    program->voters = least(program->voters, n_voters);
+    if (n_voters > 0) {
+        spare = least(spare, least((n_voters - 1) / 2, n_voters - program->voters));
     }
     program->behaviour = "copies";
     program->needed = n - spare;

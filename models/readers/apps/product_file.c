@@ -278,7 +278,9 @@ static void refuse_idle(struct ha_reader *in, const struct ha_product *p)
     static const struct {
         const char *key, *behaviours;
     } uses[] = {{"copies", "copies"},
-                {"voters", "leader"},
+                {"voters", "quorum leader copies"},
+                {"joining", "quorum leader copies"},
+                {"joining.later", "quorum copies"},
                 {"members", "quorum copies"},
                 {"restarts", "leader"},
                 {"apiFailover", "leader"},
@@ -363,6 +365,16 @@ static void read_scaling(struct ha_reader *in, const struct ha_yaml *file,
     }
 }
 
+static void read_joining(struct ha_reader *in, const struct ha_yaml *file,
+                         struct ha_product_joining *out)
+{
+    const struct ha_yaml *map = ha_read_map(in, file, "joining");
+
+    ha_read_keys(in, map, "joining", WORDS("missing", "later"));
+    out->missing = read_test(in, map, "missing");
+    out->later = read_test(in, map, "later");
+}
+
 /* A text, or a list of {if, way}. */
 static const struct ha_product_remedy *read_remedies(struct ha_reader *in,
                                                      const struct ha_yaml *file)
@@ -407,7 +419,7 @@ static const struct ha_product *read_product(struct ha_reader *in,
                        "behaviour", "traits", "store", "cluster", "releases", "needs",
                        "voters", "failover", "copies", "start", "source", "note",
                        "operator", "restarts", "remedy", "members", "scaling",
-                       "apiFailover"));
+                       "apiFailover", "joining"));
     (void)ha_read_word(in, own, "apiVersion", WORDS("nines/v1"), 0);
     *p = (struct ha_product){.file = file, .is_given = is_given};
     p->key = ha_read_need(in, own, "name");
@@ -434,6 +446,7 @@ static const struct ha_product *read_product(struct ha_reader *in,
     read_failover(in, file, &p->failover);
     read_copies(in, file, &p->copies);
     read_scaling(in, file, &p->scaling);
+    read_joining(in, file, &p->joining);
     refuse_idle(in, p);
     if ((p->copies.membership == HA_MEMBERS_SHRINK || p->copies.has_masters) &&
         !p->failover.range.is_set &&

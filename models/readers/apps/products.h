@@ -152,6 +152,14 @@ struct ha_product_scaling {
     const char *why_fixed;
 };
 
+/* How the pods of a product become one cluster. */
+struct ha_product_joining {
+    /* If this test holds for the containers, nothing is seen to join the pods. */
+    const struct ha_product_test *missing;
+    /* If this test holds, members can be added that the list in `members` omits. */
+    const struct ha_product_test *later;
+};
+
 struct ha_product {
     const char *key, *title;
     /* The product file, including the keys that it inherits. */
@@ -178,6 +186,7 @@ struct ha_product {
     struct ha_product_failover failover;
     struct ha_product_copies copies;
     struct ha_product_scaling scaling;
+    struct ha_product_joining joining;
     /* An estimate of the time to start, for a product whose start needs manual
      * action. */
     struct ha_delay_range start;

@@ -183,7 +183,7 @@ ROWS
     nines audit "$app" "${quick[@]}" -v
     refute grep 'scales=true' <<<"$out"
     for name in kv more; do
-        image=consul:1.20 part $name 3 'args: [agent, -server, -bootstrap-expect=5]' '' StatefulSet
+        image=consul:1.20 part $name 3 'args: [agent, -server, -bootstrap-expect=5, -retry-join=kv]' '' StatefulSet
     done >"$app"
     gate 0 --service kv
     voters kv 5 kv-{0..4} >"$app"

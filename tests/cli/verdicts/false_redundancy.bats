@@ -192,10 +192,12 @@ cured() {
           deployment web example/web:1 3 "env: [{name: DB_URL, value: '$3'}]"; } | file app.yaml
         ends "$1" "$t/app.yaml" --service web --survive node
     }
-    client 0 zookeeper:3.9 db-0.db:2379,db-1.db:2379,db-0.db:2379
+    local joined='env: [{name: ZOO_SERVERS, value: db-0.db db-1.db db-2.db}]'
+
+    client 0 zookeeper:3.9 db-0.db:2379,db-1.db:2379,db-0.db:2379 "$joined"
     client 0 mongo:8 mongodb://db-0.db:2379/shop 'args: [--replSet, rs]'
     client 4 mongo:8 'mongodb://db-0.db:2379/?directConnection=true' 'args: [--replSet, rs]'
-    client 4 zookeeper:3.9 db-2.db.data.svc.cluster.local:2379
+    client 4 zookeeper:3.9 db-2.db.data.svc.cluster.local:2379 "$joined"
     says workloads.web.discovers=true
     ends 0 "$t/app.yaml" --service web --survive node --set workloads.web.discovers=true
     ends 3 "$t/app.yaml" --service web --survive node --set workloads.db.needs=3

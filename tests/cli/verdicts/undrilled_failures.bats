@@ -229,6 +229,7 @@ E2
 @test "Kafka has as many copies as its smallest replication factor" {
     kafka() {
         store kafka apache/kafka:3.9.0 3 "$(rules kafka zone)" "env: [
+            {name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS, value: 'kafka:9093'},
             {name: KAFKA_PROCESS_ROLES, value: 'broker,controller'},
             {name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: '3'},
             {name: KAFKA_MIN_INSYNC_REPLICAS, value: '$1'},
