@@ -14,6 +14,7 @@
 #include "models/readers/apps/app_etcd.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
+#include "models/readers/apps/app_texts.h"
 #include "models/text/number_text.h"
 #include "models/readers/apps/app_hosts.h"
 
@@ -272,6 +273,30 @@ void ha_app_count_members(struct ha_app *app, struct ha_app_part *part,
     }
 }
 
+/* ---- the write concern of MongoDB ---- */
+
+struct concern {
+    double majority, most; /* in members */
+};
+
+static void raise_concern(struct concern *c, const char *settings)
+{
+    c->most = ha_settings_most(settings, "?w=|&w=|writeconcern=", c->most);
+    if (ha_settings_have(settings, MAJORITY_MARKS)) {
+        c->most = fmax(c->most, c->majority);
+    }
+}
+
+/* A URL is often in a Secret, which is no part of a workload's settings. */
+static void read_concern(void *context, const struct ha_app_text *text)
+{
+    struct concern *c = context;
+
+    if (!text->is_init && ha_has_any(text->text, "mongodb://|mongodb+srv://")) {
+        raise_concern(c, text->text);
+    }
+}
+
 /* A majority is the default in a shard ("Replica Set Arbiter"), and if more than a
  * majority hold data ("Default MongoDB Read Concerns/Write Concerns"). */
 uint32_t ha_app_awaited_members(const struct ha_app *app,
@@ -281,17 +306,17 @@ uint32_t ha_app_awaited_members(const struct ha_app *app,
     const uint32_t majority = w->replicas / 2 + 1;
     const bool is_default = w->replicas - w->n_arbiters > majority ||
                             ha_settings_have(store->settings, "shardsvr");
-    double most = is_default ? majority : 1;
+    struct concern c = {.majority = majority, .most = is_default ? majority : 1};
 
     for (const struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
         for (const struct ha_app_mention *m = p->mention; m != NULL; m = m->next) {
             if (p->is_needed &&
                 ha_app_is_among(m->service->part, m->service->n_parts, store)) {
-                most = ha_settings_most(p->settings, "?w=|&w=|writeconcern=", most);
-                most = fmax(most,
-                            majority * ha_settings_have(p->settings, MAJORITY_MARKS));
+                raise_concern(&c, p->settings);
+                ha_app_each_text(app->in.arena, &app->objects, p->object, read_concern,
+                                 &c);
             }
         }
     }
-    return (uint32_t)fmin(most, w->replicas);
+    return (uint32_t)fmin(c.most, w->replicas);
 }

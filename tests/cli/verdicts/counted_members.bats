@@ -69,6 +69,13 @@ three() {
         gate "$wanted" --service web --set workloads.web.behaviour=replicas
     done
     gate 3 --service web --set workloads.web.behaviour=replicas,workloads.db.needs=3
+    {
+        store db 3 mongo:8 '--replSet rs'
+        store web 2 example/web -v | sed 's/args: /envFrom: [{secretRef: {name: url}}], &/'
+        echo "--- {apiVersion: v1, kind: Secret, metadata: {name: url},
+  stringData: {DB_URL: 'mongodb://db:27017/x?w=3'}}"
+    } >"$app"
+    gate 4 --service web --set workloads.web.behaviour=replicas
 }
 
 @test "a product's pods are a doubt until a setting joins them" {
