@@ -20,11 +20,6 @@
 
 #define MAJORITY_MARKS "w=majority|writeconcern=majority"
 
-static bool is_etcd(const struct ha_app_part *part)
-{
-    return (part->product->flags & HA_PRODUCT_ETCD) != 0;
-}
-
 /* The number that the product's setting gives, or that of the pods which the settings
  * name if it is a list. 0 if nothing is known, as when a script makes the list. */
 static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_part *part)
@@ -55,7 +50,7 @@ static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_par
         return n;
     }
     /* A list of other names still shows that it is too short for these pods. */
-    if (is_etcd(part) && !ha_etcd_adds_members(part->settings)) {
+    if (ha_part_is_etcd(part) && !ha_etcd_adds_members(part->settings)) {
         n = ha_etcd_count_listed(arena, part->settings);
     } else if (has_ids && strchr(value, '$') == NULL) {
         n = ha_count_entries(value);
@@ -184,8 +179,8 @@ static bool joins_unlisted(struct sim_arena *arena, const struct ha_app_part *pa
     const char *value = ha_settings_word(arena, part->settings, part->product->members);
 
     return n > part->workload.replicas / 2 &&
-           (is_etcd(part) ? ha_etcd_adds_members(part->settings)
-                          : ha_has_only_digits(value));
+           (ha_part_is_etcd(part) ? ha_etcd_adds_members(part->settings)
+                                  : ha_has_only_digits(value));
 }
 
 /* The voting pods that the settings count, or 0 if that is unknown or the user has
@@ -194,7 +189,7 @@ static uint32_t counted_voters(struct ha_app *app, const struct ha_app_part *par
                                const struct ha_program *program, uint32_t n_others)
 {
     const bool votes = strcmp(part->behaviour, "quorum") == 0 ||
-                       (program->copies.electorate != NULL && !is_etcd(part));
+                       (program->copies.electorate != NULL && !ha_part_is_etcd(part));
 
     if (!votes || ha_yaml_get(part->correction, "scales") != NULL) {
         return 0;
