@@ -20,6 +20,22 @@
 
 #define MAJORITY_MARKS "w=majority|writeconcern=majority"
 
+/* Counts keys such as server.2, with which ZooKeeper lists its members. Returns 0 if a
+ * script may write further ones. */
+static uint32_t count_server_keys(const char *settings)
+{
+    uint32_t n = 0;
+
+    for (const char *at = settings; (at = strstr(at, "server")) != NULL;) {
+        at += strlen("server");
+
+        const size_t n_digits = strspn(at, "0123456789");
+
+        n += n_digits > 0 && at[n_digits] == '=';
+    }
+    return ha_settings_have(settings, "server.$|server.%") ? 0 : n;
+}
+
 /* The number that the product's setting gives, or that of the pods which the settings
  * name if it is a list. 0 if nothing is known, as when a script makes the list. */
 static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_part *part)
@@ -54,6 +70,8 @@ static uint32_t counted_members(struct sim_arena *arena, const struct ha_app_par
         n = ha_etcd_count_listed(arena, part->settings);
     } else if (has_ids && strchr(value, '$') == NULL) {
         n = ha_count_entries(value);
+    } else if (!ha_part_is_etcd(part) && strchr(value, '$') == NULL) {
+        n = count_server_keys(part->settings);
     }
     return n < part->workload.replicas ? n : 0;
 }

@@ -46,6 +46,8 @@ three() {
     two='server.1=kv-0.kv:2888:3888 server.2=kv-1.kv:2888:3888'
     three 0 zookeeper "$two server.3=kv-2.kv:2888:3888"
     three 3 zookeeper "$two"
+    three 3 zookeeper "${two//kv-/zoo}"
+    three 0 zookeeper "${two//kv-/zoo} server.3=zoo2:2888:3888"
     three 4 zookeeper "$two reconfigEnabled=true"
     three 3 clickhouse-keeper '<raft_configuration><server><id>1</id><hostname>kv-0.kv</hostname>'
     three 0 consul 'agent -server -bootstrap-expect=2 -retry-join=kv'
