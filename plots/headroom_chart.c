@@ -79,16 +79,17 @@ static void put_state(struct plot_chart *chart, const struct ha_pool_headroom *h
                       struct sim_arena *arena, uint32_t i, const char *tag)
 {
     const struct ha_pool_state *s = &h->state[i];
+    const char *nodes = ha_counted(arena, s->n_nodes, "node");
+    const struct ha_name label =
+        s->n_down > 0
+            ? plot_words("%s (%u Ready)", nodes, s->n_nodes - s->n_down)
+            : plot_words("%s in %s", nodes, ha_counted(arena, s->n_zones, "zone"));
 
     plot_label(
         chart, chart->margin, chart->top + BAR_PX / 2.0,
         (struct plot_font){chart->small_px, .color = i > 0 ? CHART_GOOD : CHART_QUIET},
         tag);
-    put_bar(chart, h, arena,
-            plot_words("%s in %s", ha_counted(arena, s->n_nodes, "node"),
-                       ha_counted(arena, s->n_zones, "zone"))
-                .s,
-            s->usable, CHART_GREY);
+    put_bar(chart, h, arena, label.s, s->usable, CHART_GREY);
     put_bar(chart, h, arena,
             plot_words("after %s", ha_node_loss_words(arena, h->failure)).s, s->left,
             s->left < h->requested ? CHART_BAD : CHART_GOOD);

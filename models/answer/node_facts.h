@@ -138,6 +138,16 @@ struct ha_large_pod {
     struct ha_node_loss failure;
 };
 
+/* The pools that pass with fewer nodes than their count for equal zones. */
+struct ha_equal_zones {
+    const char *with;            /* A claim names the alternative here, if it must. */
+    struct ha_pool_label uneven; /* The plan leaves these below their count. */
+    struct ha_pool_label small;  /* The load of each fits on one node, */
+    uint32_t n_enough;           /* so that it passes with this many. */
+    bool is_ordered;             /* True if the plan buys more for one of those. */
+    bool is_growing;
+};
+
 /* How the plan depends on the nodes on which the pods run today. */
 struct ha_placement_facts {
     bool matters;
@@ -158,6 +168,7 @@ struct ha_node_caveats {
     const char *blocker, *unblocking; /* what keeps pods from starting, and the flags */
     struct ha_price_guess guess;
     struct ha_large_pod large_pod;
+    struct ha_equal_zones equal_zones;
     struct ha_placement_facts placement;
     struct ha_spare_facts spare;
     /* Of the pools that a what-if does not count: those that must grow today, and those

@@ -46,6 +46,19 @@ static void claim_why(struct ha_claims *list, const struct ha_node_facts *f)
         pod.failure.reserve == x->load->top ? HA_FOR_ALL : HA_FOR_SCREEN;
 }
 
+/* The slides need this only if the rule makes the user buy a node. */
+static void claim_equal_zones(struct ha_claims *list, const struct ha_node_facts *f)
+{
+    const struct ha_alternative_facts *x = ha_alternative_to_run(f);
+    struct ha_equal_zones t = f->caveats.equal_zones;
+
+    if (t.uneven.name != NULL || t.small.name != NULL) {
+        t.with = ha_name_unless_told(f, x);
+        ha_claim_count_keeps_zones_equal(list, x->row, t)->audience =
+            t.is_ordered ? HA_FOR_ALL : HA_FOR_SCREEN;
+    }
+}
+
 /* ---- Action and Saving ---- */
 
 struct ha_order_terms ha_order_to_name(const struct ha_node_change *change)
@@ -177,6 +190,7 @@ void ha_claim_node_orders(struct ha_claims *list)
     const struct ha_node_facts *f = list->answer->nodes;
 
     claim_why(list, f);
+    claim_equal_zones(list, f);
     claim_actions(list, f);
     claim_remedy(list, f);
     claim_spare(list, f);

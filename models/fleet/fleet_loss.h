@@ -76,6 +76,9 @@ struct ha_reserves {
     struct ha_fleet_pod large[HA_N_RESERVES];
     uint32_t n_zones;
     bool fits;
+    /* Does any node's pod lack room after its failure, or during its drain? That need
+     * not be the worst node, which is the one that stops the most. */
+    bool failure_lacks_room, drain_lacks_room;
     bool has_room[HA_N_RESERVES];      /* every pod finds a node */
     bool has_pool_room[HA_N_RESERVES]; /* except the stranded ones */
     bool stays_up[HA_N_RESERVES];      /* no virtual cluster stays down */

@@ -239,6 +239,8 @@ static void lose_nodes(struct ha_fleet *f, struct ha_reserves *r, bool is_thorou
         const struct ha_fleet_loss loss = ha_fleet_lose_in_drain(f, is_lost, node);
 
         judge(f, r, HA_RESERVE_NODE, &loss);
+        r->failure_lacks_room |= loss.n_no_room > loss.n_drain_no_room;
+        r->drain_lacks_room |= loss.n_drain_no_room > 0;
         if (i == 0 || is_worse(&loss, &r->node)) {
             r->node = loss;
         }
@@ -387,8 +389,8 @@ static void conclude(struct ha_reserves *r)
         s->lacking = (enum ha_reserve)i;
         s->short_of_key = r->short_of[i];
         s->short_of = ha_shortage_of(r->short_of[i]);
-        s->is_for_drain = i == HA_RESERVE_NODE && r->node.n_no_room > 0 &&
-                          r->node.n_drain_no_room == r->node.n_no_room;
+        s->is_for_drain =
+            i == HA_RESERVE_NODE && r->drain_lacks_room && !r->failure_lacks_room;
         s->n_down = is_zone && r->worst != NULL ? r->worst->n_down : r->node.n_down;
         s->lack = is_zone && ha_reserves_lack_zones(r) ? HA_LACKS_ZONES
                   : r->has_room[i]                     ? HA_LACKS_SPREAD

@@ -35,6 +35,29 @@ const char *ha_say_large_pod_sets_count(struct ha_voice *v,
             clause));
 }
 
+const char *ha_say_count_keeps_zones_equal(struct ha_voice *v,
+                                           const struct ha_equal_zones *t)
+{
+    const char *clause = "the node count for a zone outage keeps all zones equal";
+
+    if (v->form == HA_BRIEF) {
+        return ha_capital(v->arena, clause);
+    }
+    if (t->uneven.name != NULL) {
+        clause = SAY("%s, so %s can pass with fewer nodes", clause,
+                     ha_pool_label_words(v->arena, t->uneven));
+    }
+    const char *text = ha_alternative_sentence(v->arena, t->with, clause);
+
+    if (t->small.name == NULL) {
+        return text;
+    }
+    return SAY("%s The %sload of %s%s fits on one node, so %u nodes in two zones are "
+               "enough, unless a quorum or a volume needs another zone.",
+               text, t->is_growing ? "initial " : "", t->small.n > 1 ? "each of " : "",
+               ha_pool_label_words(v->arena, t->small), t->n_enough);
+}
+
 const char *ha_say_small_pods_scatter(struct ha_voice *v, const struct ha_no_terms *t)
 {
     const char *gist =

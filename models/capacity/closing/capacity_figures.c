@@ -328,6 +328,7 @@ static void add_state(struct ha_pool_headroom *h, const struct ha_pools *all,
 
     *state = (struct ha_pool_state){.n_nodes = set.n_nodes,
                                     .n_zones = set.n_zones,
+                                    .n_down = set.n_down,
                                     .usable = left[HA_RESERVE_FIT],
                                     .left = left[reserve]};
     h->waiting = use[i].after[reserve].waiting[r];

@@ -141,6 +141,56 @@ static struct ha_placement_facts close_placement(const struct ha_capacity_decisi
     return (struct ha_placement_facts){.matters = false};
 }
 
+/* Returns the pools that a plan leaves below their count by less than a node in each
+ * zone. A larger gap has another reason, as has one that an autoscaler fills. */
+static uint64_t find_uneven(const struct ha_capacity *c,
+                            const struct ha_nodes_needed *plan)
+{
+    const struct ha_nodes_needed *count = ha_capacity_advised(c);
+    uint64_t pools = 0;
+
+    for (uint32_t i = 0; i < c->pools->n && count->n > 0 && plan->n > 0; i++) {
+        if (plan->count[i] < count->count[i] && !count->pool[i].is_stranded &&
+            count->count[i] < plan->count[i] + ha_capacity_step(c, i)) {
+            pools |= HA_BIT_OF(i);
+        }
+    }
+    return pools & ~c->left_to_autoscaler;
+}
+
+/* The only pool of a cluster may have no name. */
+static struct ha_pool_label label_of_some(struct sim_arena *arena,
+                                          const struct ha_pools *all, uint64_t pools)
+{
+    return all->n == 1 && pools != 0 ? ha_label_of_pool(arena, all, 0)
+                                     : ha_label_of_pools(arena, all, pools);
+}
+
+static struct ha_equal_zones close_equal_zones(const struct ha_capacity_decision *d)
+{
+    const struct ha_schedule *s = &ha_row_to_run(d)->schedule;
+    const struct ha_capacity *c = s->period->load;
+    const uint64_t small = c->passes_in_two_zones;
+    /* A table of several pools has only the counts for the first load. */
+    const uint32_t n_shown = c->pools->n > 1 ? 1 : s->n;
+    const bool is_named = d->question.ask == HA_ASK_ENOUGH;
+    uint64_t uneven = 0;
+    bool is_ordered = false;
+
+    for (const struct ha_period *p = s->period; p < s->period + n_shown; p++) {
+        uneven |= find_uneven(p->load, is_named ? &p->load->order : &p->size);
+    }
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        is_ordered |= (small & HA_BIT_OF(i)) != 0 && ha_capacity_added(c, i) > 0;
+    }
+    return (struct ha_equal_zones){
+        .uneven = label_of_some(d->arena, c->pools, uneven & ~small),
+        .small = label_of_some(d->arena, c->pools, small),
+        .n_enough = 1 + c->today.n_spare,
+        .is_ordered = is_ordered,
+        .is_growing = d->growth != NULL};
+}
+
 /* Has a size the count for a node failure in each pool? NULL is today's nodes. */
 static bool has_spare(const struct ha_capacity *c, const struct ha_nodes_needed *size)
 {
@@ -297,6 +347,7 @@ struct ha_node_caveats ha_close_caveats(const struct ha_capacity_decision *d)
         .unread = d->unread,
         .large_pod =
             find_large_pod(d->arena, (d->planned != NULL ? d->planned : focus)->c),
+        .equal_zones = close_equal_zones(d),
         .placement = close_placement(d),
         .spare = close_spare(d),
         .short_pools = find_short_pools(d->arena, focus),

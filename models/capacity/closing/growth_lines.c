@@ -27,19 +27,17 @@ struct series {
 
 /* ---- points ---- */
 
-/* A count is for equal zones. If the plan gets by with fewer nodes, and without an
- * autoscaler, the line follows the plan. A pool's line always does: pools that share
- * their pods can split them anew for each count, which may then fall. */
-static const struct ha_nodes_needed *
-drawn_size(const struct closer *k, const struct series *s, const struct ha_capacity *c)
+/* A pool's line shows the plan, as its axis says: pools that share their pods can split
+ * them anew for each count, which may then fall. A cluster's line shows the count,
+ * unless the plan gets by with fewer nodes in uneven zones, and without an
+ * autoscaler. */
+static const struct ha_nodes_needed *drawn_size(const struct closer *k,
+                                                const struct ha_capacity *c)
 {
     const struct ha_nodes_needed *count = &c->needed[k->g->aim];
-    const uint64_t pools = k->out->has_pools ? HA_BIT_OF(s->index) : HA_ALL_POOLS;
+    const bool is_uneven = c->order.n < count->n && c->left_to_autoscaler == 0;
 
-    if (c->order.n == 0 || (c->left_to_autoscaler & pools) != 0) {
-        return count;
-    }
-    return k->out->has_pools || c->order.n < count->n ? &c->order : count;
+    return c->order.n > 0 && (k->out->has_pools || is_uneven) ? &c->order : count;
 }
 
 /* Returns the part of a size that a line shows. */
@@ -62,7 +60,7 @@ static struct ha_nodes_needed size_at(const struct closer *k, const struct serie
     if (s->line.kind == HA_GROWS_ALTERNATIVE) {
         return ha_counted_part(&k->d->row[s->index], ha_capacity_least(c));
     }
-    return part_of(s, c, *drawn_size(k, s, c));
+    return part_of(s, c, *drawn_size(k, c));
 }
 
 static void add_point(const struct closer *k, struct series *s, double x, uint32_t load,
@@ -82,10 +80,11 @@ static void add_step(const struct closer *k, struct series *s,
 {
     const struct ha_nodes_needed *count = &c->needed[k->g->aim];
     const uint32_t most = k->g->most_tenants[k->g->aim];
+    const bool autoscales = (c->left_to_autoscaler & HA_BIT_OF(s->index)) != 0;
     struct ha_nodes_needed size = size_at(k, s, c);
 
     add_point(k, s, c->n_tenants, c->n_tenants, size);
-    if (drawn_size(k, s, c) != count && c->n_tenants <= most && most < to) {
+    if (drawn_size(k, c) != count && !autoscales && c->n_tenants <= most && most < to) {
         add_point(k, s, most, most, size);
         size = part_of(s, c, *count);
         add_point(k, s, most + 1, most + 1, size);

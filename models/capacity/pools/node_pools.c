@@ -413,6 +413,7 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
         use[i].n_nodes += n < f->n_nodes;
         if (n < f->n_nodes && !ha_node_is_dedicated(&host->node[n])) {
             use[i].n_in_zone[host->node[n].zone]++;
+            use[i].n_down += ha_fleet_is_down(f, n);
             add_price(&use[i], &host->node[n]);
         }
         use[i].is_retyped = has_type && host->node[n].is_varied;
@@ -482,6 +483,7 @@ struct ha_node_total ha_pools_total(const struct ha_pools *all,
                 set.n_in_zone[z] += use[i].n_in_zone[z];
                 set.n_nodes += use[i].n_in_zone[z];
             }
+            set.n_down += use[i].n_down;
             set.usd_month += use[i].usd_month;
             set.discount_usd_month += use[i].discount_usd_month;
             set.guessed_usd_month += use[i].guessed_usd_month;

@@ -105,6 +105,7 @@ struct ha_pool_amounts {
  * struct ha_pool), each holds the totals of the whole group. */
 struct ha_pool_use {
     uint32_t n_nodes, n_in_zone[HA_MOST_ZONES]; /* These count only its own nodes. */
+    uint32_t n_down; /* those of n_in_zone that are not Ready */
     double usd_month;
     double guessed_usd_month;  /* The part of that price which is an estimate. */
     double discount_usd_month; /* The automatic discount that it leaves out. */
@@ -164,6 +165,7 @@ struct ha_node_total {
     uint32_t n_nodes; /* 0 also if no number of nodes is enough */
     uint32_t n_in_zone[HA_MOST_ZONES];
     uint32_t n_zones; /* that have a node */
+    uint32_t n_down;  /* the nodes that are not Ready */
     double usd_month;
     double discount_usd_month; /* as in struct ha_pool_use */
     /* The parts of usd_month and of total_usd_month that are estimates. */

@@ -84,7 +84,7 @@ static uint64_t needed_autoscalers(const struct ha_size_test *part,
 {
     struct ha_size_test fixed = *part;
 
-    if (order == NULL || (order->autoscaled & part->pools) == 0) {
+    if ((order->autoscaled & part->pools) == 0) {
         return 0;
     }
     SIM_CHECK(!fixed.keeps_autoscalers);
@@ -117,6 +117,56 @@ static uint64_t find_rounded_up(const struct ha_size_test *part,
     return pools != 0 && ha_trial_passes(part, ha_trial_of(part, &size)) ? pools : 0;
 }
 
+/* Returns the pools of a part that tolerate a zone outage with one node and its spares,
+ * although their count has a node in every zone. The count stays: a load that is only a
+ * sum does not say whether a quorum or a volume needs the other zones. */
+static uint64_t find_two_zone_pools(const struct ha_part_sizes *p)
+{
+    const struct ha_size_test *part = &p->test[HA_RESERVE_ZONE];
+    const struct ha_size_search *s = part->search;
+    const uint32_t n = 1 + s->out->today.n_spare;
+    uint64_t pools = 0;
+
+    if (p->needed[HA_RESERVE_FIT] == NULL || part->kept_up < HA_RESERVE_ZONE) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < s->scale.pools->n; i++) {
+        struct ha_host_size size = p->needed[HA_RESERVE_ZONE]->size;
+        const bool is_small = ha_test_has_pool(part, i) && !s->load[i].is_shared &&
+                              ha_size_count(&p->needed[HA_RESERVE_FIT]->size, i) == 1;
+
+        if (!is_small || ha_size_count(&size, i) <= n ||
+            s->scale.pools->pool[i].n_least > n) {
+            continue;
+        }
+        ha_size_spread(&s->scale, &size, i, n);
+        /* The search has tried this size too, but only in a node failure. */
+        struct ha_size_trial *t = ha_trial_new(part, &size);
+
+        if (ha_size_count(&size, i) == n && ha_trial_run(t, &(struct sim_err){0}) &&
+            ha_trial_passes(part, t) && ha_trial_is_tolerant(t, HA_RESERVE_ZONE)) {
+            pools |= HA_BIT_OF(i);
+        }
+    }
+    return pools;
+}
+
+/* Notes what the order of a part rests on, and what equal zones add to it. */
+static void note_order(struct ha_capacity *out, const struct ha_part_sizes *p)
+{
+    const enum ha_reserve top = ha_capacity_top(out);
+    const struct ha_size_test *part = &p->test[top];
+
+    if (p->order == NULL) {
+        return;
+    }
+    out->left_to_autoscaler |= needed_autoscalers(part, p->order);
+    out->passes_at_maximum |= find_rounded_up(part, p->order);
+    if (top == HA_RESERVE_ZONE && part->search->request->before == NULL) {
+        out->passes_in_two_zones |= find_two_zone_pools(p);
+    }
+}
+
 static void find_sizes(struct ha_size_search *s, const struct ha_reserves *today)
 {
     const struct ha_capacity_request *q = s->request;
@@ -145,10 +195,7 @@ static void find_sizes(struct ha_size_search *s, const struct ha_reserves *today
         const struct ha_part_sizes p = ha_size_part(s, pools, today);
 
         join(&order, &p.test[top], p.order);
-        s->out->left_to_autoscaler |= needed_autoscalers(&p.test[top], p.order);
-        if (p.order != NULL) {
-            s->out->passes_at_maximum |= find_rounded_up(&p.test[top], p.order);
-        }
+        note_order(s->out, &p);
         join(&least, &p.test[top], p.least);
         has_least |= p.least != p.needed[top];
         for (int r = 0; r <= (int)widest; r++) {

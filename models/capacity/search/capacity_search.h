@@ -125,6 +125,10 @@ struct ha_capacity {
     /* Bit i is set if the order exceeds the maximum of leader i only to keep its zones
      * equal: it would also pass with that maximum. */
     uint64_t passes_at_maximum;
+    /* Bit i is set if the load of leader i fits on one node, and only equal zones raise
+     * its count above that node and its spares. Of a growth, only the first load has
+     * this. */
+    uint64_t passes_in_two_zones;
     /* True for each leader of whose load the input says nothing. It keeps its nodes. */
     bool is_unsized[HA_MOST_POOLS];
     /* If today's nodes pass only because an autoscaler adds more, this is the smallest

@@ -254,3 +254,45 @@ then scale down the in-a pool from 5 to 3 nodes; scale down the in-b pool from 5
     grep -q '>search: 6 to 12 (today: 3)<' "$tmp/capacity.svg"
     refute grep -q apps "$tmp/capacity.svg"
 }
+
+@test "the slide of a growth draws the plan of pools that are left to their autoscalers" {
+    host 'zones: [a, b, c], usage: 80%, nodePools: [{name: web, count: 1, maxCount: 5},
+  {name: jobs, count: 1, maxCount: 5, taints: [{key: jobs}]}]'
+    decides 4 '.order == null' -f "$tmp/host.yaml" --growth 1%/month --charts "$tmp"
+    grep -q '>Nodes planned<' "$tmp/capacity.svg"
+    grep -q '>web: 3 (today: 3)<' "$tmp/capacity.svg"
+    grep -q '>jobs: 3 (today: 3)<' "$tmp/capacity.svg"
+}
+
+@test "a pool whose load fits on one node is told that two zones are enough" {
+    local two='gpu pool fits on one node, so 2 nodes in two zones are enough'
+    for row in 3:1:60 0:2:40 0:3:20; do
+        IFS=: read -r code n usage <<<"$row"
+        eks "{name: gpu, instanceType: g5.xlarge, desiredCapacity: $n, minSize: 1}"
+        nines fleet "$tmp/eks.yaml" --usage "$usage%"
+        expect_code "$code"
+        says "$two"
+    done
+    nines fleet "$tmp/eks.yaml" --usage 40% # The load takes two nodes.
+    refute says "$two"
+    nines fleet "$tmp/eks.yaml" --usage 20% --survive node
+    refute says "$two"
+    eks '{name: gpu, instanceType: g5.xlarge, desiredCapacity: 3, minSize: 3}'
+    nines fleet "$tmp/eks.yaml" --usage 20%
+    refute says "$two"
+}
+
+@test "nodes that are enough in uneven zones come with the reason for the higher count" {
+    local why='keeps all zones equal, so the workers can pass with fewer nodes'
+    local five=(fleet --nodes 5 --node-type m6i.xlarge)
+    nines "${five[@]}" --usage 55% # They fill 2.75 nodes, and an outage leaves 3.
+    says "$why"
+    nines "${five[@]}" --usage 35% --growth 4%/month
+    says "$why"
+    nines "${five[@]}" --usage 55% --vary nodes=1,2
+    says "$why"
+    for usage in 35% 70%; do # The count is 3, or the order reaches it.
+        nines "${five[@]}" --usage $usage
+        refute says "$why"
+    done
+}

@@ -98,6 +98,22 @@ objects() {
     sized 0 '.requested_share.cpu == 1 / 16' "$dump" --set host.whatIf.nodes=1
 }
 
+@test "the slide on headroom says how many nodes its capacity comes from" {
+    objects '(node("a1") | down), node("b1", "c1"), (range(2) | pod("web"; "b1", "c1"; "1"))'
+    nines fleet "$dump" --charts "$tmp"
+    grep -qF '>3 nodes (2 Ready)<' "$tmp/headroom.svg"
+}
+
+@test "a drain is named as the shortage, although the failure of another node stops more" {
+    file one.yaml <<<'controlPlane: {statefulSet: {highAvailability: {replicas: 1}}}'
+    file eks.yaml <<<'{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, metadata: {name: c, version: "1.31"},
+        addons: [{name: vpc-cni}, {name: coredns}, {name: kube-proxy}, {name: aws-ebs-csi-driver},
+            {name: eks-pod-identity-agent}],
+        managedNodeGroups: [{name: prod, instanceType: m7i.xlarge, desiredCapacity: 10}]}'
+    nines fleet "$tmp/one.yaml" -f "$tmp/eks.yaml" --tenants 40 --workload cpu=500m,memory=1Gi --survive node
+    says "run out of CPU during a node drain"
+}
+
 @test "N+1 has room for the StatefulSet pods of a drained node, unless they are tied to it" {
     # A node holds 15 members. A zone has 45, which fill three nodes.
     local fleet=("$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 45)

@@ -172,6 +172,15 @@ Test(node_lines, a_large_pod_and_a_missing_spare_node_are_explained)
            F.caveats.spare.has_spare = true);
 }
 
+Test(node_lines, a_count_that_only_equal_zones_raise_is_explained)
+{
+    node_sample.rule = ha_claim_node_orders;
+    EXPECT("count_keeps_zones_equal/screen", F.caveats.equal_zones.uneven.name = "a");
+    EXPECT("count_keeps_zones_equal/screen", F.caveats.equal_zones.small.name = "a");
+    EXPECT("count_keeps_zones_equal", F.caveats.equal_zones.small.name = "a",
+           F.caveats.equal_zones.is_ordered = true);
+}
+
 #define REMEDY TERMS(node_remedy, ha_remedy_terms)->remedy
 
 Test(node_lines, a_miss_without_an_order_has_a_remedy)
