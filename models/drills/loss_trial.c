@@ -356,21 +356,40 @@ static struct ha_loss_outcome lose(const struct ha_trial *start, enum ha_fm orde
     return t.outcome;
 }
 
+double ha_median_failure_s(const struct ha_drill *drill, enum ha_fm order,
+                           uint32_t entity)
+{
+    const struct ha_design *design = &drill->given->design;
+
+    if (order == HA_FM_ZONE_MAJOR) {
+        return ha_zone_down_s(design, entity);
+    }
+    if (order == HA_FM_HOST_FAIL && entity != NO_NODE) {
+        return ha_node_down_s(design, drill->plan->kube.infra.node_name[entity]);
+    }
+    return INFINITY;
+}
+
 /* Zone outages last from minutes to days, so even the median of a hundred would depend
- * on the random numbers, and thereby on the zone's name. How long a service is down is
- * therefore measured in a second outage, which has the zone's median length. */
+ * on the random numbers, and thereby on the zone's name. And the worst of several node
+ * failures would be the one that has drawn the slowest repair. How long a service is
+ * down is therefore measured in a second failure, which has the median length. */
 struct ha_loss_outcome ha_trial_lose(const struct ha_trial *start, enum ha_fm order,
                                      uint32_t entity)
 {
     struct ha_loss_outcome drawn = lose(start, order, entity);
     struct ha_survival_request request = *start->request;
     struct ha_trial again = *start;
+    /* Verdicts need no length, and pauses are measured node by node. */
+    const bool needs_length =
+        !request.ends_at_down &&
+        (order == HA_FM_ZONE_MAJOR ||
+         (request.outage_watch_s > 0 && start->measuring == NULL));
 
-    if (order != HA_FM_ZONE_MAJOR || request.for_s >= 0 || request.ends_at_down ||
-        drawn.down_s[request.service] == 0) {
+    if (!needs_length || request.for_s >= 0 || drawn.down_s[request.service] == 0) {
         return drawn;
     }
-    request.for_s = ha_zone_down_s(&start->drill->given->design, entity);
+    request.for_s = ha_median_failure_s(start->drill, order, entity);
     again.request = &request;
 
     const struct ha_loss_outcome typical =
@@ -391,10 +410,13 @@ static void try_node(const struct ha_trial *start, uint32_t node,
     const uint32_t judged = start->request->service;
     const struct ha_loss_outcome before = *worst;
     const struct ha_loss_outcome own = ha_trial_lose(start, HA_FM_HOST_FAIL, node);
+    const bool is_down = own.down_s[judged] > 0;
+    const bool was_down = before.down_s[judged] > 0;
+    /* The steps that are kept must repeat the longest outage with its drawn repair. */
+    const double own_s = own.downtime_s[judged];
+    const double before_s = before.downtime_s[judged];
 
-    if (own.down_s[judged] > before.down_s[judged] ||
-        (before.down_s[judged] == 0 &&
-         own.downtime_s[judged] >= before.downtime_s[judged])) {
+    if (was_down ? is_down && own_s > before_s : is_down || own_s >= before_s) {
         *worst = own;
     }
     for (uint32_t i = 0; i < HA_MOST_SERVICES; i++) {

@@ -66,6 +66,10 @@ void ha_trial_advance(struct ha_trial *t);
 struct ha_loss_outcome ha_trial_lose(const struct ha_trial *start, enum ha_fm order,
                                      uint32_t entity);
 struct ha_loss_outcome ha_trial_lose_any_node(const struct ha_trial *start);
+/* Returns the median length of a zone outage or a node crash; else INFINITY. */
+double ha_median_failure_s(const struct ha_drill *drill, enum ha_fm order,
+                           uint32_t entity);
+
 /* Simulates node failures during a drain, and updates *worst if one is worse. Pass in
  * the outcome of a plain node failure, which covers the drain of an idle node. */
 void ha_trial_lose_in_drain(const struct ha_trial *start,

@@ -203,6 +203,15 @@ double ha_zone_down_s(const struct ha_design *design, uint32_t zone)
                     HA_PARAM_ZONE_MAJOR_DURATION);
 }
 
+double ha_node_down_s(const struct ha_design *design, const char *node)
+{
+    const struct ha_named_part *own =
+        ha_named_part(&design->catalog.terms, HA_FAILURE_NODE, node);
+
+    return median_s(own != NULL ? own->catalog : &design->catalog,
+                    HA_PARAM_NODE_HOST_FAIL_RECOVER);
+}
+
 double ha_outside_down_s(const struct ha_design *design, enum ha_loss_kind kind)
 {
     const double repair_s = median_s(&design->catalog, HA_PARAM_NODE_HOST_FAIL_RECOVER);

@@ -44,4 +44,7 @@ const char *ha_outside_fault_words(struct sim_arena *arena,
 /* Returns the median length of an outage of this zone; INFINITY if it is unknown. */
 double ha_zone_down_s(const struct ha_design *design, uint32_t zone);
 
+/* Returns the median time to repair the node of this name after a crash, likewise. */
+double ha_node_down_s(const struct ha_design *design, const char *node);
+
 #endif

@@ -229,16 +229,19 @@ const char *ha_typical_remark(struct sim_arena *arena,
                          : NULL;
 }
 
-/* A zone fails for the median time, as in the cell (ha_trial_lose). */
+/* An outage follows a failure of median length, as in the cell (ha_trial_lose). */
 static void replay(struct search *s, struct sim_arena *arena,
                    struct ha_typical_loss *out)
 {
     struct ha_drill_step *last = &s->plan.step[s->plan.n_steps - 1];
-    const double median_s = ha_outside_down_s(&s->drill.given->design, HA_LOSE_ZONES);
+    const double median_s =
+        ha_median_failure_s(&s->drill, (enum ha_fm)last->order, last->target.entity);
     struct ha_trace trace;
 
-    if (s->request->kind == HA_LOSE_ZONES) {
+    if (s->request->kind == HA_LOSE_ZONES || seeks_outage(s)) {
         last->for_s = last->for_s < 0 && isfinite(median_s) ? median_s : last->for_s;
+    }
+    if (s->request->kind == HA_LOSE_ZONES) {
         out->zone = sim_arena_strdup(
             arena, s->drill.plan->kube.infra.zone_name[last->target.entity]);
     }

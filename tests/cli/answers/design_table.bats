@@ -81,6 +81,14 @@ room() {
     done
 }
 
+# Either node takes two members down, and the worse of two random repairs would be longer.
+@test "a node failure lasts for the median repair, however many nodes are drilled" {
+    nines compare --control-plane k3s --replicas 1,2,3 --inject node --mtbf 45d --mttr 12h \
+        --years 1 --method crude --survive drain
+    grep -E '^. 1 node .* down 9 h' <<<"$out"
+    grep -E '^. 2 nodes .* down 9 h' <<<"$out"
+}
+
 @test "pods that are pinned to a node need another selector, and no further nodes" {
     host three a 3
     etcd 3 'nodeSelector: {kubernetes.io/hostname: a2}' | file kv.yaml
