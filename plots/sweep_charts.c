@@ -155,7 +155,8 @@ struct ha_name plot_sweep_heading(const struct plot_sweep *sweep)
         "%s", ha_outcome_name(c->measure, c->sweep->design, sweep->service).heading.s);
 }
 
-/* Names what the input has but the figures leave out. Returns NULL if there is none. */
+/* Names what the input has but the figures leave out, and the settings without effect.
+ * Returns NULL if there is none. */
 static const char *left_out_words(const struct ha_sweep *sweep)
 {
     const struct ha_notes all = sweep->design->notes;
@@ -164,6 +165,11 @@ static const char *left_out_words(const struct ha_sweep *sweep)
     for (uint32_t i = 0; i < all.n; i++) {
         if (all.note[i].tag.kind == HA_NOTE_LEFT_OUT) {
             ha_notes_put(&left_out, sweep->space.arena, all.note[i]);
+        }
+    }
+    for (uint32_t i = 0; i < sweep->notes.n; i++) {
+        if (sweep->notes.note[i].tag.kind == HA_NOTE_IDLE) {
+            ha_notes_put(&left_out, sweep->space.arena, sweep->notes.note[i]);
         }
     }
     return ha_notes_brief(sweep->space.arena, left_out);

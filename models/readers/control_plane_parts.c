@@ -32,8 +32,8 @@
 #define CLASS     ".persistence.volumeClaim.storageClass"
 
 #define FIXED_LEASE                                                                    \
-    "only the syncer of a vCluster has a lease that can be set; the "                  \
-    "controller-manager has the 15 s of Kubernetes"
+    "only the syncer of a vCluster with two or more replicas has a lease that can "    \
+    "be set; the controller-manager has the 15 s of Kubernetes"
 #define ONE_STORE "only a vCluster has a choice of stores"
 
 #define SERVER_MIB 400.0

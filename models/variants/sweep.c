@@ -6,6 +6,7 @@
 
 #include "models/design/catalog_notes.h"
 #include "models/design/guess_words.h"
+#include "models/readers/chart/no_effect.h"
 #include "models/readers/regions_input.h"
 #include "models/variants/shared_store.h"
 #include "models/variants/sweep_rates.h"
@@ -176,6 +177,72 @@ static void drop_overridden(struct ha_sweep *sweep)
     }
 }
 
+static bool is_swept(const struct ha_variant *variant, const char *path)
+{
+    const char *const *set;
+    const uint32_t n = ha_variant_settings(variant, &set);
+
+    for (uint32_t i = 0; i < n; i++) {
+        if (strncmp(set[i], path, strlen(path)) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns what a loaded variant assumes beyond the base design, and why its settings
+ * have no effect. The notes outlive the variant. */
+static struct ha_notes new_notes(struct ha_sweep *sweep, const struct ha_variant *v)
+{
+    const struct ha_notes all = v->target->notes;
+    const struct ha_design *design = &v->target->design;
+    struct ha_notes notes = {.n = 0};
+
+    for (uint32_t k = 0; k < all.n; k++) {
+        if (is_assumption(&all.note[k]) && !has_assumption(sweep->notes, &all.note[k])) {
+            struct ha_note note = all.note[k];
+
+            note.text = sim_arena_strdup(&sweep->arena, note.text);
+            note.bare =
+                note.bare != NULL ? sim_arena_strdup(&sweep->arena, note.bare) : NULL;
+            ha_notes_put(&notes, &sweep->arena, note);
+        }
+    }
+    for (uint32_t k = 0; k < design->n_idle; k++) {
+        if (is_swept(v, design->idle[k].path)) {
+            ha_no_effect_add(&notes, &sweep->arena, design->idle[k]);
+            break;
+        }
+    }
+    return notes;
+}
+
+/* Adds the notes that the parameters bring to every variant. */
+static void add_common_notes(struct ha_sweep *sweep)
+{
+    struct ha_notes common = {.n = 0};
+    bool is_first = true;
+
+    for (uint32_t i = 0; i < sweep->cells.n && (is_first || common.n > 0); i++) {
+        struct ha_variant variant = sweep->cells.variant[i];
+
+        if (ha_variant_load(&variant) && variant.target->has_design) {
+            const struct ha_notes own = new_notes(sweep, &variant);
+            const struct ha_notes before = common;
+
+            common = (struct ha_notes){.n = 0};
+            for (uint32_t k = 0; k < own.n; k++) {
+                if (is_first || ha_notes_have(before, &own.note[k])) {
+                    ha_notes_put(&common, &sweep->arena, own.note[k]);
+                }
+            }
+            is_first = false;
+        }
+        ha_variant_release(&variant);
+    }
+    ha_notes_add_all(&sweep->notes, &sweep->arena, common);
+}
+
 /* Returns what variant i is, or NULL if it cannot be loaded. */
 static const char *about_variant(struct ha_sweep *sweep, uint32_t i)
 {
@@ -226,6 +293,7 @@ int ha_sweep_load(struct ha_sweep *sweep, const struct ha_design_request *reques
     }
     if (sweep->cells.n <= MOST_REREAD) {
         drop_overridden(sweep);
+        add_common_notes(sweep);
     }
     describe_variants(sweep);
     ha_sweep_note_rates(sweep);

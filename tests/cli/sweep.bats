@@ -443,6 +443,26 @@ END
     refute grep -q "the virtual IP is assumed" "$BATS_TEST_TMPDIR/out"
 }
 
+@test "a sweep names the assumptions that its parameter brings to every design" {
+    local plane=(--control-plane kubeadm --inject node --years 1)
+
+    nines sweep "${plane[@]}" loadBalancer.failover=5s,60s
+    out_has "assumed to be a virtual IP"
+    nines sweep "${plane[@]}" loadBalancer.failover=5s,none
+    expect_code 0
+    refute grep -q "one subnet for all zones" "$BATS_TEST_TMPDIR/out"
+}
+
+@test "a swept lease is said to have no effect only if every design has one replica" {
+    local plane=(--control-plane vcluster --inject node --years 1)
+
+    nines sweep "${plane[@]}" lease=60,15
+    out_has "leaseDuration has no effect here: a single replica holds no lease"
+    nines sweep "${plane[@]}" lease=60,15 replicas=1,3
+    expect_code 0
+    refute grep -q "holds no lease" "$BATS_TEST_TMPDIR/out"
+}
+
 @test "a slide with a long title still names the user's own failure rates" {
     nines sweep --control-plane kubeadm --set loadBalancer.kind=vip --years 20 \
         loadBalancer.failover=3s,15s,60s,120s --inject node --mtbf 30d --mttr 1h \

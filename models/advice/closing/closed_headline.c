@@ -96,20 +96,30 @@ static struct ha_obstacles obstacles_of(const struct ha_decision *d,
     return o;
 }
 
+static const char *why_setting_is_idle(const struct ha_design *design, const char *set)
+{
+    for (uint32_t i = 0; i < design->n_idle; i++) {
+        if (strncmp(set, design->idle[i].path, strlen(design->idle[i].path)) == 0) {
+            return design->idle[i].why;
+        }
+    }
+    return NULL;
+}
+
 /* Returns the reason if a varied setting is known to have no effect; else NULL. */
 static const char *why_idle(const struct ha_decision *d)
 {
     for (const struct ha_candidate *c = d->design; c < d->design + d->n_compared; c++) {
         const struct ha_design *design = &d->row[c->row].finding.target->design;
         const char *const *set;
-        const bool is_single = ha_variant_settings(&c->written, &set) == 1;
+        const uint32_t n = ha_variant_settings(&c->written, &set);
+        uint32_t n_idle = 0;
 
-        for (uint32_t i = 0; is_single && i < design->n_idle; i++) {
-            const struct ha_idle_setting *idle = &design->idle[i];
-
-            if (strncmp(set[0], idle->path, strlen(idle->path)) == 0) {
-                return idle->why;
-            }
+        while (n_idle < n && why_setting_is_idle(design, set[n_idle]) != NULL) {
+            n_idle++;
+        }
+        if (n > 0 && n_idle == n) {
+            return why_setting_is_idle(design, set[0]);
         }
     }
     return NULL;

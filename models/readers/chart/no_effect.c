@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-enum when { ALWAYS, OTHER_STORES };
+enum when { ALWAYS, OTHER_STORES, ONE_REPLICA };
 enum where { HEAD, LIST };
 
 static const struct ha_no_effect {
@@ -22,6 +22,9 @@ static bool applies(const struct ha_no_effect *row, const struct ha_design *desi
     if (ha_yaml_is_null(value) || strcmp(ha_yaml_text(value, "-"), row->usual) == 0) {
         return false;
     }
+    if (row->when == ONE_REPLICA) {
+        return design->vcluster.has_syncer && design->vcluster.cp->replicas == 1;
+    }
     return row->when == ALWAYS || !design->vcluster.store->is_in_replica;
 }
 
@@ -38,18 +41,24 @@ void ha_no_effect_list(struct ha_design *design)
     }
 }
 
+void ha_no_effect_add(struct ha_notes *notes, struct sim_arena *arena,
+                      struct ha_idle_setting idle)
+{
+    const char *dot = strrchr(idle.path, '.');
+    const char *name = dot != NULL ? dot + 1 : idle.path;
+
+    ha_notes_add(notes, arena, ha_idle(HA_MAJOR, "%s", name),
+                 "%s has no effect here: %s", name, idle.why);
+}
+
 void ha_no_effect_note(struct ha_notes *notes, struct sim_arena *arena,
                        const struct ha_design *design)
 {
     const char *said = ""; /* rows with one reason follow each other */
 
     for (const struct ha_no_effect *row = rows; row < rows + N_ROWS; row++) {
-        const char *name = strrchr(row->path, '.');
-
-        name = name != NULL ? name + 1 : row->path;
         if (row->where == HEAD && applies(row, design) && strcmp(said, row->why) != 0) {
-            ha_notes_add(notes, arena, ha_idle(HA_MAJOR, "%s", name),
-                         "%s has no effect here: %s", name, row->why);
+            ha_no_effect_add(notes, arena, (struct ha_idle_setting){row->path, row->why});
             said = row->why;
         }
     }
