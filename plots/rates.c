@@ -229,12 +229,11 @@ bool plot_chart_rates(const struct plot_designs *d, struct plot_chart *chart)
     const struct lines lines = choose_lines(d->answer->rates);
 
     chart->has_finding = true;
-    plot_claims_title(
-        chart, &slide,
-        plot_words("Downtime per year if nodes, pods, disks and zones fail more "
-                   "often%s",
-                   lines.scale.is_log ? " (logarithmic scale)" : "")
-            .s);
+    plot_claims_title(chart, &slide,
+                      plot_words("Downtime per year if %s fail more often%s",
+                                 ha_rate_parts_words(d->arena, d->answer->rates),
+                                 lines.scale.is_log ? " (logarithmic scale)" : "")
+                          .s);
     plot_foot(
         chart,
         ha_join(

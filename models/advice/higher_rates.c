@@ -41,10 +41,19 @@ static bool recommends_a_size(const struct ha_decision *d)
     return d->n_compared >= 2 && d->best_case == NULL && ha_sizes_differ(d);
 }
 
+/* The factor does not act on drains and rollouts. */
+static bool has_rate_to_raise(const struct ha_decision *d)
+{
+    const struct ha_advice_row *row = ha_source_row(d, d->answer->recommended);
+    const unsigned unplanned = (1U << HA_FAILURE_DRAIN) - 1;
+
+    return (row->finding.target->design.catalog.simulated & unplanned) != 0;
+}
+
 /* Options such as --years say how long to simulate, and leave no room for a budget. */
 static bool is_wanted(const struct ha_decision *d)
 {
-    if (d->is_direct || !recommends_a_size(d) ||
+    if (d->is_direct || !recommends_a_size(d) || !has_rate_to_raise(d) ||
         d->answer->n_rows > HA_MOST_RATE_CURVES) {
         return false;
     }

@@ -28,6 +28,8 @@ struct ha_rate_curves {
     uint32_t recommended;
     struct ha_rate_curve curve[HA_MOST_RATE_CURVES];
     bool are_specified; /* True if the first rates are the user's own. */
+    /* Which kinds of failures are simulated in any row, and so become more frequent. */
+    bool nodes_fail, pods_fail, disks_fail, zones_fail;
 };
 
 #endif

@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "models/text/printable.h"
+#include "models/text/short_list.h"
 #include "models/wording/evidence_phrases.h"
 #include "models/wording/voice.h"
+#include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -49,6 +51,27 @@ const char *ha_rate_curve_name(struct sim_arena *arena,
         ha_list_append(arena, &text, i + 1 < n ? ", " : " or ", name);
     }
     return text;
+}
+
+const char *ha_rate_parts_words(struct sim_arena *arena, const struct ha_rate_curves *c)
+{
+    const struct {
+        const char *word;
+        bool fails;
+    } parts[] = {{"nodes", c->nodes_fail},
+                 {"pods", c->pods_fail},
+                 {"disks", c->disks_fail},
+                 {"zones", c->zones_fail}};
+    const char *word[sizeof(parts) / sizeof(*parts)];
+    uint32_t n = 0;
+
+    for (size_t i = 0; i < sizeof(parts) / sizeof(*parts); i++) {
+        if (parts[i].fails) {
+            word[n++] = parts[i].word;
+        }
+    }
+    SIM_CHECK(n > 0);
+    return ha_joined(arena, word, n);
 }
 
 static const char *given_word(bool are_specified)

@@ -13,6 +13,10 @@ const char *ha_rate_curve_name(struct sim_arena *arena,
                                const struct ha_answer_row *leader,
                                const struct ha_answer_row *const *row, uint32_t n);
 
+/* Returns "nodes and zones": the parts whose failure rates the factors raise. */
+const char *ha_rate_parts_words(struct sim_arena *arena,
+                                const struct ha_rate_curves *c);
+
 /* Returns "as estimated" or "3 times as often" for factor k. */
 const char *ha_rate_factor_words(struct sim_arena *arena,
                                  const struct ha_rate_curves *c, int k);

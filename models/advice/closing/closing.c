@@ -206,6 +206,15 @@ const struct ha_closed_answer *ha_answer_with_rates(const struct ha_decision *d,
     const struct ha_design *design =
         &ha_source_row(d, d->answer->recommended)->finding.target->design;
 
+    HA_FOR_ROWS(r, d->answer) {
+        const unsigned kinds =
+            ha_source_row(d, r)->finding.target->design.catalog.simulated;
+
+        c->nodes_fail |= (kinds >> HA_FAILURE_NODE & 1) != 0;
+        c->pods_fail |= (kinds >> HA_FAILURE_POD & 1) != 0;
+        c->disks_fail |= (kinds >> HA_FAILURE_DISK & 1) != 0;
+        c->zones_fail |= (kinds >> HA_FAILURE_ZONE & 1) != 0;
+    }
     c->are_specified = ha_has_failure_terms(&design->catalog.terms);
     for (struct ha_rate_curve *curve = c->curve; curve < c->curve + c->n; curve++) {
         for (int k = 0; k < HA_N_RATE_FACTORS; k++) {
