@@ -29,6 +29,8 @@ struct ha_runner_up {
     bool is_obvious; /* True if a reader can think of no other design. */
     const char
         *warning; /* The title of a lint finding that counts against it, or NULL. */
+    /* True if that finding is a missing spread, and yet the drills found no outage. */
+    bool is_spread_anyway;
     struct ha_pause_facts won, lost;
 };
 

@@ -32,6 +32,23 @@ static void choose_price(struct ha_claims *list)
     }
 }
 
+/* Equal rows seem to refute the advice to add a hard constraint. */
+static void choose_preference(struct ha_claims *list)
+{
+    const struct ha_closed_answer *a = list->answer;
+    const struct ha_runner_up *up = &a->failover.runner_up;
+
+    if (!up->is_spread_anyway || up->is_proposed) {
+        return;
+    }
+    HA_FOR_ROWS(r, a) {
+        if (!ha_same_downtime(&r->design.downtime, &a->recommended->design.downtime)) {
+            return;
+        }
+    }
+    ha_claim_spread_by_preference(list, NULL, HA_NO_TERMS);
+}
+
 static struct ha_common_terms common_terms(const struct ha_common_facts *common,
                                            uint32_t enough_size)
 {
@@ -75,6 +92,7 @@ static void explain_recommendation(struct ha_claims *list)
     choose_limit(list, list->n > n_before ? ha_enough_size(list->answer) : 0);
     if (list->n == n_before) {
         choose_price(list);
+        choose_preference(list);
     }
 }
 

@@ -118,6 +118,14 @@ const char *ha_say_two_members(struct ha_voice *v, const struct ha_no_terms *ter
            "for new hardware.";
 }
 
+const char *ha_say_spread_by_preference(struct ha_voice *v,
+                                        const struct ha_no_terms *terms)
+{
+    return "Downtime is equal because the scheduler spreads the pods even without a "
+           "hard constraint. That is only a preference, which gives way when nodes "
+           "are full.";
+}
+
 const char *ha_say_outages_left_out(struct ha_voice *v, const struct ha_left_out *terms)
 {
     if (v->form == HA_BRIEF) {

@@ -39,6 +39,16 @@ static struct ha_pause_facts pauses_of(const struct ha_advice_row *row)
     return facts;
 }
 
+static bool is_spread_anyway(const struct ha_advice_row *row,
+                             const struct ha_lint_rule *warning)
+{
+    if (warning == &ha_lint_rules[HA_LINT_shared_zone]) {
+        return row->zone.stops.n > 0 && row->zone.stops.n_down == 0;
+    }
+    return warning == &ha_lint_rules[HA_LINT_shared_node] &&
+           row->tolerates >= HA_SURVIVES_NODE;
+}
+
 static struct ha_runner_up runner_up_of(const struct ha_decision *d)
 {
     if (d->choice.runner_up == d->choice.design) {
@@ -51,6 +61,7 @@ static struct ha_runner_up runner_up_of(const struct ha_decision *d)
         .is_proposed = lost->origin == HA_ORIGIN_PROPOSED,
         .is_obvious = !d->keeps && (lost->written == d->start || d->n_designs == 2),
         .warning = d->choice.warning != NULL ? d->choice.warning->title : NULL,
+        .is_spread_anyway = is_spread_anyway(lost, d->choice.warning),
         .won = pauses_of(&d->row[d->chosen]),
         .lost = pauses_of(lost)};
 }

@@ -369,6 +369,7 @@ local_etcd() {
     says "Recommendation: use 3 nodes."
     tr -s ' \n' ' ' <<<"$out" | grep -E 'With 5 nodes \(\+.281/mo\), downtime would fall from 1[45] h.* to 7. min per year.* --slo'
     grep -F "Downtime is lower with 5 nodes than with 3 nodes at the specified failure rates" "$t/c/rates.svg"
+    grep -F "Downtime per year if nodes fail more often" "$t/c/rates.svg"
 }
 
 @test "sites that would tolerate a zone outage are an Option, whose flag chooses them" {
@@ -516,4 +517,14 @@ local_etcd() {
     nines compare --control-plane kubeadm --nodes 3 --zones 1 --replicas 1,2 --survive node --precision 50%
     expect_code 3
     says "met, but the exit code reflects only the compared values"
+}
+
+@test "a spread across zones is recommended for the zones, and equal rows are explained" {
+    file web.yaml <<<'{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3,
+        selector: {matchLabels: {app: web}},
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: a, image: nginx}]}}}}'
+    nines compare "$t/web.yaml" --nodes 6 --node-type m6i.xlarge --zones 3 \
+        --vary spread=none,hard --no-fixes --precision 30%
+    says "no hard constraint spreads the replicas or members across zones."
+    says "That is only a preference"
 }

@@ -178,6 +178,28 @@ Test(why_rules, two_members_are_explained_if_they_beat_one_machine)
     cr_expect_str_eq(chosen_by(ha_choose_why), "sizes_tolerate two_members");
 }
 
+Test(why_rules, equal_rows_are_explained_if_the_pods_are_spread_without_a_rule)
+{
+    static const struct {
+        double other_min;
+        bool is_spread_anyway, is_proposed, is_claimed;
+    } cases[] = {{50, true, false, true},
+                 {90, true, false, false},
+                 {50, false, false, false},
+                 {50, true, true, false}};
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+        compare(3, 50, 3, cases[i].other_min);
+        w.a.question.sizes_differ = false;
+        w.a.failover.runner_up =
+            (struct ha_runner_up){.is_spread_anyway = cases[i].is_spread_anyway,
+                                  .is_proposed = cases[i].is_proposed};
+        cr_expect_str_eq(chosen_by(ha_choose_why),
+                         cases[i].is_claimed ? "spread_by_preference" : "", "case %zu",
+                         i);
+    }
+}
+
 Test(why_rules, only_outages_that_all_rows_have_are_left_out)
 {
     compare(3, 50, 5, 50);
