@@ -431,3 +431,13 @@ uint32_t ha_catalog_use_note(const struct ha_catalog_use *use, struct ha_notes *
     *notes = kept;
     return n_idle;
 }
+
+void ha_note_idle_setting(struct ha_notes *notes, struct sim_arena *arena,
+                          struct ha_idle_setting idle)
+{
+    const char *dot = strrchr(idle.path, '.');
+    const char *name = dot != NULL ? dot + 1 : idle.path;
+
+    ha_notes_add(notes, arena, ha_idle(HA_MAJOR, "%s", name),
+                 "%s has no effect here: %s", name, idle.why);
+}

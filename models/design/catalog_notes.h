@@ -38,4 +38,8 @@ void ha_catalog_use_add(struct ha_catalog_use *use, const struct ha_catalog *cat
 uint32_t ha_catalog_use_note(const struct ha_catalog_use *use, struct ha_notes *notes,
                              struct sim_arena *arena);
 
+/* Adds the note on a setting that has no effect. */
+void ha_note_idle_setting(struct ha_notes *notes, struct sim_arena *arena,
+                          struct ha_idle_setting idle);
+
 #endif

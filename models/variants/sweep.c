@@ -6,7 +6,6 @@
 
 #include "models/design/catalog_notes.h"
 #include "models/design/guess_words.h"
-#include "models/readers/chart/no_effect.h"
 #include "models/readers/regions_input.h"
 #include "models/variants/shared_store.h"
 #include "models/variants/sweep_rates.h"
@@ -210,7 +209,7 @@ static struct ha_notes new_notes(struct ha_sweep *sweep, const struct ha_variant
     }
     for (uint32_t k = 0; k < design->n_idle; k++) {
         if (is_swept(v, design->idle[k].path)) {
-            ha_no_effect_add(&notes, &sweep->arena, design->idle[k]);
+            ha_note_idle_setting(&notes, &sweep->arena, design->idle[k]);
             break;
         }
     }

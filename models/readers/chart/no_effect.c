@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "models/design/catalog_notes.h"
+
 enum when { ALWAYS, OTHER_STORES, ONE_REPLICA };
 enum where { HEAD, LIST };
 
@@ -41,16 +43,6 @@ void ha_no_effect_list(struct ha_design *design)
     }
 }
 
-void ha_no_effect_add(struct ha_notes *notes, struct sim_arena *arena,
-                      struct ha_idle_setting idle)
-{
-    const char *dot = strrchr(idle.path, '.');
-    const char *name = dot != NULL ? dot + 1 : idle.path;
-
-    ha_notes_add(notes, arena, ha_idle(HA_MAJOR, "%s", name),
-                 "%s has no effect here: %s", name, idle.why);
-}
-
 void ha_no_effect_note(struct ha_notes *notes, struct sim_arena *arena,
                        const struct ha_design *design)
 {
@@ -58,7 +50,7 @@ void ha_no_effect_note(struct ha_notes *notes, struct sim_arena *arena,
 
     for (const struct ha_no_effect *row = rows; row < rows + N_ROWS; row++) {
         if (row->where == HEAD && applies(row, design) && strcmp(said, row->why) != 0) {
-            ha_no_effect_add(notes, arena, (struct ha_idle_setting){row->path, row->why});
+            ha_note_idle_setting(notes, arena, (struct ha_idle_setting){row->path, row->why});
             said = row->why;
         }
     }

@@ -8,10 +8,6 @@
 /* Lists those that the user has set in design->idle. */
 void ha_no_effect_list(struct ha_design *design);
 
-/* Adds the note on one setting. */
-void ha_no_effect_add(struct ha_notes *notes, struct sim_arena *arena,
-                      struct ha_idle_setting idle);
-
 /* Adds one note for each reason that every answer must give. */
 void ha_no_effect_note(struct ha_notes *notes, struct sim_arena *arena,
                        const struct ha_design *design);
