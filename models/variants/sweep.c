@@ -198,7 +198,8 @@ static struct ha_notes new_notes(struct ha_sweep *sweep, const struct ha_variant
     struct ha_notes notes = {.n = 0};
 
     for (uint32_t k = 0; k < all.n; k++) {
-        if (is_assumption(&all.note[k]) && !has_assumption(sweep->notes, &all.note[k])) {
+        if (is_assumption(&all.note[k]) &&
+            !has_assumption(sweep->notes, &all.note[k])) {
             struct ha_note note = all.note[k];
 
             note.text = sim_arena_strdup(&sweep->arena, note.text);

@@ -376,7 +376,7 @@ static void note_ties(const struct ha_estimates *e, const struct ha_contest *c,
     choice->runner_up = second;
     for (uint32_t i = 0; c->offer[second].is_warned && i < lint->n; i++) {
         const struct ha_lint_rule *rule = lint->finding[i].rule;
-        /* A spread across zones also separates the nodes, but is chosen for the zones. */
+        /* A zone spread also separates the nodes, but is chosen for the zones. */
         const bool is_by_product =
             rule == &ha_lint_rules[HA_LINT_shared_node] &&
             choice->warning == &ha_lint_rules[HA_LINT_shared_zone];

@@ -50,7 +50,8 @@ void ha_no_effect_note(struct ha_notes *notes, struct sim_arena *arena,
 
     for (const struct ha_no_effect *row = rows; row < rows + N_ROWS; row++) {
         if (row->where == HEAD && applies(row, design) && strcmp(said, row->why) != 0) {
-            ha_note_idle_setting(notes, arena, (struct ha_idle_setting){row->path, row->why});
+            ha_note_idle_setting(notes, arena,
+                                 (struct ha_idle_setting){row->path, row->why});
             said = row->why;
         }
     }
