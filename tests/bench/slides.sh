@@ -8,8 +8,6 @@ cd "$(dirname "$0")/../.."
 . tests/bench/rows.sh
 
 heading "A design review"
-# Both simulate each point of the slide `rates` until it is reliable, which 0.17.0 does not.
-export LIMIT=2
 SEEDS=${SEEDS:-3} row "the demo with its deck" compare configs/designs/guide.yaml --replicas 3,5,7 \
     --charts "$work/deck"
 SEEDS=${SEEDS:-3} row "report with charts" report configs/designs/guide.yaml --replicas 3,5,7 \
