@@ -311,7 +311,8 @@ static struct ha_name short_name(const struct drawing *d, const char *name)
     }
     name += n + 1;
     snprintf(text.s, sizeof(text.s), "%s%.200s",
-             ha_has_only_digits(name) ? "API server " : "", ha_short(name, 24).s);
+             ha_has_only_digits(name) ? "API server " : "",
+             ha_short(name, 24).s);
     return text;
 }
 
@@ -386,9 +387,9 @@ static void put_rows(struct drawing *d)
 {
     for (uint32_t r = 0; r < d->n_rows; r++) {
         put_text(d, d->names_px - 8, row_top(d, r) + 12,
-                 d->row[r]->layer == HA_LAYER_ZONE ? INK
-                     " font-weight=\"bold\" text-anchor=\"end\""
-                                                   : INK " text-anchor=\"end\"",
+                 d->row[r]->layer == HA_LAYER_ZONE
+                     ? INK " font-weight=\"bold\" text-anchor=\"end\""
+                     : INK " text-anchor=\"end\"",
                  row_name(d, r).s);
         for (size_t i = 0; i < d->row[r]->n_spans; i++) {
             const size_t n = count_loop(d->row[r], i);

@@ -31,8 +31,7 @@
 struct ha_answer_row {
     const char *name;       /* as the table has it, such as "3 replicas + fixes" */
     const char *short_name; /* for a table of designs in which a name would wrap */
-    const char
-        *host_words; /* the end of that, such as " on 6 nodes + fixes"; or NULL */
+    const char *host_words; /* its end, such as " on 6 nodes + fixes"; or NULL */
     /* Both are true if the recommendation is to keep the current design. */
     bool is_current, is_recommended;
     /* The verdict on all requirements of a design. Without any, they count as met. */

@@ -339,7 +339,8 @@ static void try_without_fixes(struct ha_path *p, struct ha_step *step)
     /* Most fixes do no harm, and a short pair shows that. */
     if (ha_waypoint_gain(p->all, alone.to, step->to, left_s, HA_SECOND_LOOK).value <
             harm_s / 2 &&
-        ha_waypoint_gain(p->all, alone.to, step->to, left_s, HA_SHARP).value < harm_s) {
+        ha_waypoint_gain(p->all, alone.to, step->to, left_s, HA_SHARP_IF_HARMFUL)
+                .value < harm_s) {
         ha_step_measure(p, &alone, true);
         alone.dropped.word += alone.with.n;
         alone.dropped.n -= alone.with.n;

@@ -158,7 +158,9 @@ enum ha_sharpness {
     HA_SECOND_LOOK,
     /* This run is precise, but may stop once the gain is clearly too small for a paid
      * step. */
-    HA_SHARP_IF_LARGE
+    HA_SHARP_IF_LARGE,
+    /* This run is precise, but a blind pair gets studies only if it leans to harm. */
+    HA_SHARP_IF_HARMFUL
 };
 
 /* If one downtime exceeds another by this factor, noise does not explain that. */

@@ -270,7 +270,8 @@ struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoin
     if (!ha_waypoints_blind_pair(from, to, level_s)) {
         return paired_s;
     }
-    if (sharpness == HA_SHARP || sharpness == HA_SHARP_IF_LARGE) {
+    if (sharpness == HA_SHARP || sharpness == HA_SHARP_IF_LARGE ||
+        (sharpness == HA_SHARP_IF_HARMFUL && paired_s.value < 0)) {
         study_for_step(all, from);
         study_for_step(all, to);
     }

@@ -12,11 +12,11 @@
 #include <string.h>
 
 #include "models/readers/apps/app_etcd.h"
+#include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
 #include "models/readers/apps/app_texts.h"
 #include "models/text/number_text.h"
-#include "models/readers/apps/app_hosts.h"
 
 #define MAJORITY_MARKS "w=majority|writeconcern=majority"
 
