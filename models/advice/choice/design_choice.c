@@ -161,18 +161,15 @@ static uint64_t topology_of(const struct ha_target *target, uint32_t n_pods)
 
 /* If no design meets the SLO with its omissions, they cannot tell designs apart. The
  * choice is then made as if the user had excluded them. */
-static enum ha_verdict verdict_for_choice(const struct ha_estimates *e,
-                                          const struct ha_advice_row *row)
+static bool ignores_omissions(const struct ha_estimates *e,
+                              const struct ha_advice_row *row)
 {
-    if (row->judgement.slo_reason != HA_REASON_OMISSION) {
-        return row->verdict;
-    }
     for (const struct ha_candidate *d = e->design; d < e->design + e->n_designs; d++) {
         if (e->row[d->row].judgement.all == HA_SLO_MET) {
-            return HA_SLO_OPEN;
+            return false;
         }
     }
-    return row->studied_verdict;
+    return row->judgement.slo_reason == HA_REASON_OMISSION;
 }
 
 /* An estimate that cannot be trusted counts with the upper end of its interval. A model
@@ -187,7 +184,8 @@ static struct ha_contender offer_of(const struct ha_estimates *e,
     const struct ha_design *design = &row->finding.target->design;
     const struct ha_lint *lint = &row->waypoint->lint;
     const bool is_favoured = ha_is_less(d->downtime_s.value, d->choice_s);
-    const enum ha_verdict verdict = verdict_for_choice(e, row);
+    const bool is_excused = ignores_omissions(e, row);
+    const enum ha_verdict verdict = is_excused ? row->studied_verdict : row->verdict;
     struct ha_contender offer = {
         .estimate_s = d->downtime_s,
         .downtime_s = s->is_flagged ? d->downtime_s.high : d->choice_s,
@@ -202,7 +200,7 @@ static struct ha_contender offer_of(const struct ha_estimates *e,
         .n_warnings = own_warnings(e, lint, NULL),
         .is_licensed = row->licensed != NULL,
         .is_unreliable = row->is_unreliable,
-        .rests_on_guess = is_favoured || row->is_decided_by_guess};
+        .rests_on_guess = is_favoured || (row->is_decided_by_guess && !is_excused)};
 
     ha_find_objections(e, today, d, offer.has);
     if (!d->downtime_s.is_known) {

@@ -78,3 +78,12 @@ one_server() {
     refute says "keep the current design"
     says "% of the time"
 }
+
+# All sizes are at the limit of the SLO. By chance, failed requests decide only for some of them.
+@test "failed requests that no size is known to withstand buy no further members" {
+    echo '{controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}}' | file design.yaml
+    echo '{apiVersion: nines/v1, kind: Host, catalog: azure, zones: [a, b],
+           nodePools: [{count: 2, capacity: {cpu: 8, memory: 32Gi}}]}' | file host.yaml
+    answers 0 '.advice.design == "3 replicas"' \
+        compare "$t/design.yaml" -f "$t/host.yaml" --replicas 3,5,7 --slo 99.95 --fail-on never
+}
