@@ -19,6 +19,8 @@ import sys
 import tempfile
 from pathlib import Path
 
+from joined_stores import container_of
+
 ZONE, NODE = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 HOST = {"apiVersion": "nines/v1", "kind": "Host", "zones": ["a", "b", "c"],
         "nodePools": [{"count": 3}]}
@@ -54,7 +56,7 @@ def application(rng, replicas):
     image = rng.choice(["etcd", "zookeeper", "nginx"])
     spec = {"replicas": replicas, "selector": {"matchLabels": {"app": "main"}},
             "template": {"metadata": {"labels": {"app": "main"}}, "spec": {
-                "containers": [{"name": "main", "image": image}], **rules(rng, "main")}}}
+                "containers": [{"name": "main", **container_of(image)}], **rules(rng, "main")}}}
     if image != "nginx":
         spec["volumeClaimTemplates"] = [{"metadata": {"name": "data"}}]
     return {"apiVersion": "apps/v1", "kind": "Deployment" if image == "nginx" else "StatefulSet",

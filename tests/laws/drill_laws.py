@@ -15,6 +15,8 @@ import random
 import subprocess
 import sys
 
+from joined_stores import container_of
+
 CHAIN = ["web", "api", "store"]
 HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 MAINTENANCE_S = 7200
@@ -41,7 +43,7 @@ def objects_of(rng, name, needed):
     if needed:
         box["env"] = [{"name": "UPSTREAM", "value": f"{needed}:2181"}]
     else:
-        box["image"] = "zookeeper:3.9"
+        box.update(container_of("zookeeper:3.9"))
         box["volumeMounts"] = [{"name": "data", "mountPath": "/data"}]
         spec.update(replicas=rng.choice([3, 5, 7]), serviceName=name,
                     volumeClaimTemplates=[{"metadata": {"name": "data"}, "spec": {

@@ -19,6 +19,8 @@ import subprocess
 import sys
 import tempfile
 
+from joined_stores import container_of
+
 # Two 95 % intervals, each this much wider, miss each other once in 20,000 comparisons.
 WIDEN = 1.5
 MOST_HARM = 0.02
@@ -77,7 +79,7 @@ def random_application(rng):
     store = []
     if rng.random() < 0.5:
         front["env"] = [{"name": "ZK_HOSTS", "value": "zk:80"}]
-        store = workload(rng, "zk", "StatefulSet", 3, {"image": "zookeeper:3.9"})
+        store = workload(rng, "zk", "StatefulSet", 3, container_of("zookeeper:3.9"))
     return workload(rng, "front", "Deployment", rng.choice([1, 2, 2, 3]), front) + store
 
 

@@ -35,7 +35,7 @@ def products(n):
         ("cp-zookeeper", [], {"ZOOKEEPER_SERVERS": each("{pod}:2888:3888", ";", n)}),
         ("etcd", ["--initial-cluster", each("kv-{i}=http://{pod}:2380", ",", n)], {}),
         (UNKNOWN, [], {"PEERS": each("{pod}:7000", ",", n)}),
-        ("consul", ["agent", "-server", f"-bootstrap-expect={n}"], {}),
+        ("consul", ["agent", "-server", f"-bootstrap-expect={n}", "-retry-join=kv"], {}),
         ("apache/kafka", [], kafka("controller", n)),
         ("apache/kafka", [], kafka("broker,controller", n)),
         ("minio/minio", ["server", f"http://kv-{{0...{n - 1}}}.kv/data"], {}),

@@ -12,6 +12,7 @@ import sys
 
 from comparison_rows import FAILURES, ask
 from followed_advice import block_yaml, main, random_host, random_vcluster, workload
+from joined_stores import container_of
 
 
 def application(rng):
@@ -21,7 +22,7 @@ def application(rng):
     varied = rng.choice(["front", "zk"])
     if varied == "zk":
         links.append({"name": "ZK_HOSTS", "value": "zk:80"})
-        parts += workload(rng, "zk", "StatefulSet", 3, {"image": "zookeeper:3.9"})
+        parts += workload(rng, "zk", "StatefulSet", 3, container_of("zookeeper:3.9"))
     front = workload(rng, "front", "Deployment", 3, {"image": "example.org/front:1", "env": links})
     return front + parts, f"{varied}="
 

@@ -28,6 +28,7 @@ from pathlib import Path
 import yaml
 
 from harmless_patches import amount
+from joined_stores import container_of
 
 AMOUNTS = {"cpu": ["50m", "250m", "1", "3", "6"], "memory": ["64Mi", "256Mi", "1Gi", "3Gi", "8Gi"]}
 FULL_HOST = {"apiVersion": "nines/v1", "kind": "Host", "usage": "75%", "zones": ["a", "b", "c"],
@@ -160,11 +161,10 @@ def slow_starters(seed):
     pods, service = web({"requests": {"cpu": "200m", "memory": "256Mi"}}, replicas=3,
                         minReadySeconds=rng.choice([0, 0, 0, 3, 300]))
     main = pods["spec"]["template"]["spec"]["containers"][0]
-    main.update(image=image, env=[{"name": "JAVA_OPTS", "value": "-Xmx1g"}])
+    main.update({"env": [], **container_of(image)})
+    main["env"].append({"name": "JAVA_OPTS", "value": "-Xmx1g"})
     if rng.random() < 0.9:
         del main["readinessProbe"]
-    if "consul" in image:
-        main["args"] = ["agent", "-server", "-bootstrap-expect=3"]
     if "shop" not in image:
         pods["kind"] = "StatefulSet"
         pods["spec"].update(

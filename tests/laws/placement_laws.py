@@ -21,6 +21,8 @@ from pathlib import Path
 
 import yaml
 
+from joined_stores import container_of
+
 NINES = sys.argv[1]
 ZONE, NODE = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
@@ -65,7 +67,7 @@ def generate(rng, is_application):
             "backingStore": {"etcd": {"deploy": {"enabled": True, "statefulSet": pods}}},
             "statefulSet": {"highAvailability": {"replicas": 3}}}}, rules, "vcluster-etcd"
     image = rng.choice(["etcd", "zookeeper", "nginx"])
-    rules["containers"] = [{"name": "main", "image": image,
+    rules["containers"] = [{"name": "main", **container_of(image),
                             "resources": {"requests": {"cpu": "250m", "memory": "512Mi"}}}]
     spec = {"replicas": replicas, "selector": {"matchLabels": {"app": "main"}},
             "template": {"metadata": {"labels": {"app": "main"}}, "spec": rules}}
