@@ -53,7 +53,9 @@ function workload(name, replicas, need,    is_store, own, requests, i) {
     print "          readinessProbe: {tcpSocket: {port: 80}}"
     print "          lifecycle: {preStop: {sleep: {seconds: 5}}}"
     print "          resources: {requests: " requests "}"
-    if (need != "")
+    if (is_store)
+        print "          env: [{name: ZOO_SERVERS, value: $(SERVERS)}]"
+    else if (need != "")
         print "          env: [{name: BACKEND_HOST, value: \"" need ":80\"}]"
     head("v1", "Service", name)
     print "spec: {selector: {app: " name "}, ports: [{port: 80}]}"

@@ -15,6 +15,7 @@ spec:
       containers:
         - name: main
           image: zookeeper:3.9
+          env: [{name: ZOO_SERVERS, value: $(SERVERS)}]
           ports: [{containerPort: 2181}]
           readinessProbe: {tcpSocket: {port: 2181}}
           livenessProbe: {tcpSocket: {port: 2181}, initialDelaySeconds: 10}
