@@ -36,7 +36,7 @@
 #define KEY_PX        28 /* with its gap */
 
 #define COMMON_KEY "Common to all designs: %s"
-#define OWN_KEY    "Avoidable with another design"
+#define OWN_KEY    "Avoidable"
 
 static const struct style {
     bool has_members, is_large;

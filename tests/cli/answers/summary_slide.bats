@@ -34,7 +34,7 @@ title() {
 }
 
 @test "bars have one scale, and their orange part is what another design could avoid" {
-    texts "$demo/summary.dat" | grep -x 'Avoidable with another design'
+    texts "$demo/summary.dat" | grep -x Avoidable
     ratio=$(jq '.advice | .start.downtime_min_per_year.estimate /
         .downtime_min_per_year.estimate' "$demo.json")
     awk -v ratio="$ratio" '$6 == "downtime" { px[++rows] = $3 }
