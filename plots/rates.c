@@ -234,11 +234,8 @@ bool plot_chart_rates(const struct plot_designs *d, struct plot_chart *chart)
                                  ha_rate_parts_words(d->arena, d->answer->rates),
                                  lines.scale.is_log ? " (logarithmic scale)" : "")
                           .s);
-    plot_foot(
-        chart,
-        ha_join(
-            d->arena, ha_say_all(&slide.foot, HA_PLAIN),
-            "Each point is simulated. Vertical lines show 95% confidence intervals."));
+    plot_foot(chart, ha_join(d->arena, ha_say_all(&slide.foot, HA_PLAIN),
+                             "Points are simulated, with 95% confidence intervals."));
     put_axes(d, chart, &lines);
     put_band(d, chart, &lines);
     put_lines(d, chart, &lines);

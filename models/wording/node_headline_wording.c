@@ -247,8 +247,13 @@ const char *ha_say_nodes_fragmented(struct ha_voice *v,
         SAY("%s %snot full, but", agreeing(t, "is", "are"), lacking_times[t->time]);
 
     if (t->failure.reserve == HA_RESERVE_FIT) {
-        state = "cannot fit all pods even without a failure, because";
-    } else if (t->time == HA_LACKS_ALREADY) {
+        return reason(v, SAY("%s%s %s no room for a large pod of %s, even without a "
+                             "failure%s",
+                             ha_with_load_words(v->arena, t->load), who_lacks(v, t),
+                             agreeing(t, "has", "have"), t->workload,
+                             ha_kept_free_words(v->arena, t->margin_frac)));
+    }
+    if (t->time == HA_LACKS_ALREADY) {
         /* The larger failure that sets the count may well fill the nodes. */
         state = SAY("already %s headroom, because", agreeing(t, "lacks", "lack"));
     }

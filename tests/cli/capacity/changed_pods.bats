@@ -240,7 +240,7 @@ EOF
     # Each node has 4.7 free CPUs, so it takes one of these pods.
     pods=(fleet --node-type m6i.2xlarge --nodes 6 --usage 40% --pods)
     nines "${pods[@]}" build:replicas=8,cpu=3,memory=6Gi
-    says "your 6 nodes cannot fit all pods even without a failure"
+    says "your 6 nodes have no room for a large pod of build, even without a failure"
     nines "${pods[@]}" build:replicas=6,cpu=3,memory=6Gi
     says "your 6 nodes already lack headroom"
 }
