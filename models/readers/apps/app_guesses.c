@@ -415,8 +415,8 @@ static struct ha_guess guess_writes(struct ha_app *app, const struct ha_app_part
         .taken = setting(app, w->name, TEXT("needs=%u", majority)),
         .other = setting(app, w->name, TEXT("needs=%.0f", needed)),
         .taken_words =
-            TEXT("needs only a majority of votes (although its write concern waits "
-                 "for %s)",
+            TEXT("needs only a majority of votes (although its write concern may "
+                 "wait for %s)",
                  w->n_arbiters > 0 ? "members with data, which an arbiter is not"
                                    : TEXT("%u members", awaited)),
         .other_words =

@@ -7,9 +7,11 @@
  * QuorumPeer.java). A mere number, such as Consul's -bootstrap-expect, only says how
  * many members start the cluster. A member without a pod is a doubt (app_guesses.c).
  */
+#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "models/readers/apps/app_etcd.h"
 #include "models/readers/apps/app_hosts.h"
@@ -289,14 +291,30 @@ void ha_app_count_members(struct ha_app *app, struct ha_app_part *part,
 /* ---- the write concern of MongoDB ---- */
 
 struct concern {
-    double majority, most; /* in members */
+    double majority, all, most; /* in members */
 };
+
+/* Does a URL name a custom concern, as in w=threeSites? Its rule is kept in the replica
+ * set, where nines cannot see it ("Configure Replica Set Tag Sets"). */
+static bool has_custom_concern(const char *text)
+{
+    for (const char *at = strpbrk(text, "?&"); at != NULL; at = strpbrk(at + 1, "?&")) {
+        if (strncasecmp(at + 1, "w=", 2) == 0 && isalpha((unsigned char)at[3]) &&
+            strncasecmp(at + 3, "majority", strlen("majority")) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
 
 static void raise_concern(struct concern *c, const char *settings)
 {
     c->most = ha_settings_most(settings, "?w=|&w=|writeconcern=", c->most);
     if (ha_settings_have(settings, MAJORITY_MARKS)) {
         c->most = fmax(c->most, c->majority);
+    }
+    if (has_custom_concern(settings)) {
+        c->most = c->all;
     }
 }
 
@@ -319,7 +337,8 @@ uint32_t ha_app_awaited_members(const struct ha_app *app,
     const uint32_t majority = w->replicas / 2 + 1;
     const bool is_default = w->replicas - w->n_arbiters > majority ||
                             ha_settings_have(store->settings, "shardsvr");
-    struct concern c = {.majority = majority, .most = is_default ? majority : 1};
+    struct concern c = {
+        .majority = majority, .all = w->replicas, .most = is_default ? majority : 1};
 
     for (const struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
         for (const struct ha_app_mention *m = p->mention; m != NULL; m = m->next) {
