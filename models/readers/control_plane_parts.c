@@ -20,6 +20,7 @@
 #include "models/design/outside.h"
 #include "models/design/service_needs.h"
 #include "models/design/sites.h"
+#include "models/readers/apps/app_etcd.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/chart/values.h"
 #include "models/design/syncer.h"
@@ -258,6 +259,16 @@ static int add_workloads(struct ha_design *design, struct sim_err *err)
 
 /* ---- programs ---- */
 
+static enum ha_member_probe probe_of(const struct ha_workload *etcd)
+{
+    if (etcd->object == NULL) {
+        return HA_PROBE_STARTUP;
+    }
+    return etcd->ready_lost.is_set && ha_etcd_probes_health(etcd->object)
+               ? HA_PROBE_QUORUM
+               : HA_PROBE_PROCESS;
+}
+
 static struct ha_program store_program(const struct ha_design *design)
 {
     const struct ha_vcluster *vc = &design->vcluster;
@@ -268,9 +279,7 @@ static struct ha_program store_program(const struct ha_design *design)
         .behaviour = "quorum",
         .workload = vc->store->is_in_replica ? vc->cp : vc->etcd,
         .is_guest = vc->store->is_in_replica,
-        .probe = vc->etcd->object == NULL      ? HA_PROBE_STARTUP
-                 : vc->etcd->ready_lost.is_set ? HA_PROBE_QUORUM
-                                               : HA_PROBE_PROCESS,
+        .probe = probe_of(vc->etcd),
         .is_file = !vc->store->is_raft,
         /* whoever installs a new machine also joins its member */
         .rejoins_alone = vc->store->is_in_replica || vc->etcd->node != NULL,

@@ -560,3 +560,17 @@ void ha_etcd_name_assumptions(struct ha_app *app, const struct ha_app_part *part
             w->name);
     }
 }
+
+bool ha_etcd_probes_health(const struct ha_yaml *workload)
+{
+    const struct ha_yaml *all = ha_yaml_at(workload, "spec.template.spec.containers");
+    bool does = false;
+
+    for (uint32_t i = 0; i < ha_yaml_count(all); i++) {
+        const struct ha_yaml *probe = ha_yaml_get(all->item[i], "readinessProbe");
+
+        does |=
+            !ha_yaml_is_null(probe) && ha_yaml_is_null(ha_yaml_get(probe, "tcpSocket"));
+    }
+    return does;
+}

@@ -34,6 +34,10 @@ enum ha_etcd_sight ha_etcd_data_mount(struct sim_arena *arena,
                                       const struct ha_app_objects *objects,
                                       const struct ha_yaml *workload);
 
+/* Does a readiness probe do more than connect to a port, which etcd opens without a
+ * quorum? */
+bool ha_etcd_probes_health(const struct ha_yaml *workload);
+
 /* Is the part's product an etcd? */
 bool ha_part_is_etcd(const struct ha_app_part *part);
 

@@ -463,22 +463,6 @@ static void describe_known(struct ha_app *app, const struct ha_app_part *part,
     }
 }
 
-/* Does a readiness probe do more than connect to a port? */
-static bool probes_health(const struct ha_app_part *part)
-{
-    const struct ha_yaml *all =
-        ha_yaml_at(part->object, "spec.template.spec.containers");
-    bool does = false;
-
-    for (uint32_t i = 0; i < ha_yaml_count(all); i++) {
-        const struct ha_yaml *probe = ha_yaml_get(all->item[i], "readinessProbe");
-
-        does |=
-            !ha_yaml_is_null(probe) && ha_yaml_is_null(ha_yaml_get(probe, "tcpSocket"));
-    }
-    return does;
-}
-
 /* May a script run before the port opens? Only a command that is named after its image,
  * such as mongod or redis-server, is taken for the server itself. An image's own
  * entrypoint is unknown, so the caller says whether it counts. */
@@ -558,7 +542,8 @@ void ha_app_add_programs(struct ha_app *app, struct ha_app_part *part)
     part->workload.probes.needs_peers =
         program.probe == HA_PROBE_QUORUM && !ha_part_is_etcd(part);
     if (program.probe == HA_PROBE_QUORUM &&
-        !(w->probes.needs_peers ? w->ready_lost.is_set : probes_health(part))) {
+        !(w->probes.needs_peers ? w->ready_lost.is_set
+                                : ha_etcd_probes_health(part->object))) {
         program.probe = HA_PROBE_PROCESS; /* no readiness probe asks for the quorum */
     }
     if (part->product == NULL || (part->product->flags & HA_PRODUCT_DEPLOYED) != 0) {

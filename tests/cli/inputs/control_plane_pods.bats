@@ -192,3 +192,14 @@ YAML
     nines run "$m" "${gate[@]}" --service plane
     expect_code 3
 }
+
+@test "an etcd beside an API server waits for its peers only if its probe asks for its health" {
+    local m=$BATS_TEST_TMPDIR/m.yaml
+    for row in 'false tcpSocket: {port: 2379}' 'true httpGet: {path: /health, port: 2379}'; do
+        deployment front kube-apiserver >"$m"
+        deployment e etcd 'serviceName: e' |
+            sed "s/Deployment/StatefulSet/; s|args: .*\"\]|readinessProbe: {${row#* }}|" >>"$m"
+        nines lint "$m" --no-price -o json
+        jq -e "any(.findings[]; .rule == \"ordered-quorum\") == ${row%% *}" <<<"$out"
+    done
+}
