@@ -111,12 +111,6 @@ static void check_load(struct sim_arena *arena, struct cli_cluster *c,
     }
 }
 
-/* An instance type is an example only for the catalogue of its cloud. */
-static const char *example_type(const char *catalog)
-{
-    return catalog == NULL || strcmp(catalog, "aws") == 0 ? "m6i.2xlarge" : "8x32Gi";
-}
-
 /* Makes all flags valid, and reports the first that was not. Beside a file of nodes,
  * each flag stands alone; otherwise they must describe a whole cluster. */
 static void check_flags(struct sim_arena *arena, struct cli_cluster *c,
@@ -137,7 +131,7 @@ static void check_flags(struct sim_arena *arena, struct cli_cluster *c,
                         : is_whole && !(c->is_new && c->other_types != NULL)) {
         correct(&c->type, "--node-type",
                 "a known instance type or a size such as 8x32Gi or 8x32Gi=0.38/h",
-                c->type != NULL ? "8x32Gi" : example_type(catalog), err);
+                c->type != NULL ? "8x32Gi" : cli_example_type(catalog), err);
     }
     /* A control plane may grow into zones that it does not use today. */
     const uint32_t n_nodes =

@@ -145,6 +145,11 @@ static bool is_aws(const char *name)
     return name != NULL && strcmp(name, "aws") == 0;
 }
 
+const char *cli_example_type(const char *catalog)
+{
+    return catalog == NULL || is_aws(catalog) ? "m6i.2xlarge" : "8x32Gi";
+}
+
 /* Returns a pool with `count` nodes in each of its zones; in all, if these are NULL.
  * An AWS type on AWS has EKS's limit on pods, so it also gets EKS's DaemonSets, unless
  * --usage gives the whole load of each node. */
@@ -192,24 +197,23 @@ const char *cli_host_text(struct sim_arena *arena, const struct cli_cluster *c,
 
     SIM_CHECK(n_zones > 0 && ha_instance_type_read(c->type, &type));
 
+    catalog = catalog != NULL ? catalog : type.provider;
+
     const uint32_t n_full = n % n_zones;
     const bool is_even = n_full == 0 && n_zones == wanted;
+    const char *full_zones = cli_zone_names(arena, 0, n_full, ", ");
+    const char *other_zones = cli_zone_names(arena, n_full, n_zones - n_full, ", ");
+    const char *full_pool =
+        n_full > 0 ? pool_text(arena, c, catalog, full_zones, n / n_zones + 1) : "";
+    const char *other_pool =
+        pool_text(arena, c, catalog, is_even ? NULL : other_zones, n / n_zones);
+    const char *zones_line = TEXT(
+        c->zones != NULL || c->is_new ? "zones: [%s]\n" : "# assumed: the zones %s\n",
+        cli_zone_names(arena, 0, n_zones, ", "));
 
-    catalog = catalog != NULL ? catalog : type.provider;
-    return TEXT(
-        "apiVersion: nines/v1\nkind: Host\n%s%s%snodePools:\n%s%s",
-        catalog != NULL ? TEXT("catalog: %s\n", catalog) : "",
-        TEXT(c->zones != NULL || c->is_new ? "zones: [%s]\n"
-                                           : "# assumed: the zones %s\n",
-             cli_zone_names(arena, 0, n_zones, ", ")),
-        load_line(arena, c),
-        n_full > 0 ? pool_text(arena, c, catalog,
-                               cli_zone_names(arena, 0, n_full, ", "), n / n_zones + 1)
-                   : "",
-        pool_text(arena, c, catalog,
-                  is_even ? NULL
-                          : cli_zone_names(arena, n_full, n_zones - n_full, ", "),
-                  n / n_zones));
+    return TEXT("apiVersion: nines/v1\nkind: Host\n%s%s%snodePools:\n%s%s",
+                catalog != NULL ? TEXT("catalog: %s\n", catalog) : "", zones_line,
+                load_line(arena, c), full_pool, other_pool);
 }
 
 const char *cli_design_text(struct sim_arena *arena, const struct cli_cluster *c,

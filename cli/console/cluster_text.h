@@ -25,6 +25,9 @@ const char *cli_load_text(struct sim_arena *arena, const char *list, bool is_sha
 const char *cli_zone_names(struct sim_arena *arena, uint32_t first, uint32_t n,
                            const char *comma);
 
+/* Returns an example for --node-type. An instance type suits only its own cloud. */
+const char *cli_example_type(const char *catalog);
+
 /* Returns the text of a kind: Host. The first zones get the nodes that are left over
  * by an even spread. A new cluster without `nodes` has one in each zone. */
 const char *cli_host_text(struct sim_arena *arena, const struct cli_cluster *c,

@@ -66,3 +66,9 @@ const char *ha_escaped_key(struct sim_arena *arena, const char *key)
     }
     return out;
 }
+
+const char *ha_all_members_setting(struct sim_arena *arena, const char *workload)
+{
+    return sim_arena_printf(arena, "workloads.%s.scales=true",
+                            ha_escaped_key(arena, workload));
+}

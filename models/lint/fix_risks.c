@@ -262,7 +262,7 @@ static const char *of_fix(struct sim_arena *arena, const struct ha_design *runni
 
         if (w != NULL) {
             hints->text = TEXT("If they can run side by side, add --set %s",
-                               ha_all_members_setting(arena, w));
+                               ha_all_members_setting(arena, w->name));
             return TEXT("%s pods of %s may split its data or duplicate work",
                         w->replicas == 1 ? "two" : "more", w->title);
         }

@@ -282,8 +282,8 @@ const char *ha_lint_why_not_more(struct ha_lint *lint, const struct ha_lint_pods
         return HA_LINT_TEXT(
             lint,
             "; more replicas do not help: %s. If its pods can work side by side, add "
-            "--set workloads.%s.scales=true",
-            w->why_not_more, ha_escaped_key(lint->arena, w->name));
+            "--set %s",
+            w->why_not_more, ha_all_members_setting(lint->arena, w->name));
     }
     return HA_LINT_TEXT(lint, "; more replicas do not help: %s", w->why_not_more);
 }

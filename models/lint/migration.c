@@ -233,11 +233,6 @@ static const char *of_store(struct sim_arena *arena, const struct ha_design *des
     return next != NULL ? ha_migration_of_store(arena, design, next) : NULL;
 }
 
-const char *ha_all_members_setting(struct sim_arena *arena, const struct ha_workload *w)
-{
-    return TEXT("workloads.%s.scales=true", ha_escaped_key(arena, w->name));
-}
-
 /* The workload whose number of pods or members a setting changes, or NULL. */
 static const struct ha_workload *
 resized(struct sim_arena *arena, const struct ha_design *design, const char *setting)
@@ -249,7 +244,7 @@ resized(struct sim_arena *arena, const struct ha_design *design, const char *set
                                                          : w->keys.replicas);
 
         if (w->n_counted > 0 &&
-            strcmp(setting, ha_all_members_setting(arena, w)) == 0) {
+            strcmp(setting, ha_all_members_setting(arena, w->name)) == 0) {
             return w;
         }
         if (rest != NULL && w->replicas > 0 &&

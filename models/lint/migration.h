@@ -51,8 +51,4 @@ const struct ha_store *ha_new_store_of(const struct ha_design *running,
 /* A sentence on the licence that a store needs; NULL if it needs none. */
 const char *ha_store_licence(const struct ha_store *store);
 
-/* Returns the setting that makes all pods of a quorum count as members. */
-const char *ha_all_members_setting(struct sim_arena *arena,
-                                   const struct ha_workload *w);
-
 #endif

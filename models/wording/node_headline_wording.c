@@ -243,9 +243,6 @@ const char *ha_say_nodes_run_out(struct ha_voice *v, const struct ha_shortage_te
 const char *ha_say_nodes_fragmented(struct ha_voice *v,
                                     const struct ha_shortage_terms *t)
 {
-    const char *state =
-        SAY("%s %snot full, but", agreeing(t, "is", "are"), lacking_times[t->time]);
-
     if (t->failure.reserve == HA_RESERVE_FIT) {
         return reason(v, SAY("%s%s %s no room for a large pod of %s, even without a "
                              "failure%s",
@@ -253,6 +250,9 @@ const char *ha_say_nodes_fragmented(struct ha_voice *v,
                              agreeing(t, "has", "have"), t->workload,
                              ha_kept_free_words(v->arena, t->margin_frac)));
     }
+    const char *state =
+        SAY("%s %snot full, but", agreeing(t, "is", "are"), lacking_times[t->time]);
+
     if (t->time == HA_LACKS_ALREADY) {
         /* The larger failure that sets the count may well fill the nodes. */
         state = SAY("already %s headroom, because", agreeing(t, "lacks", "lack"));

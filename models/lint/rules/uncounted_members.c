@@ -8,8 +8,8 @@
  * So the fix only tells the simulation that the user has made that change. If the
  * settings count one member, each pod has data of its own, and there is no fix.
  */
+#include "models/design/object_keys.h"
 #include "models/lint/lint_pods.h"
-#include "models/lint/migration.h"
 #include "models/readers/etcd_sample.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
@@ -30,7 +30,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                     pods->title, w->replicas, w->n_counted);
     }
     if (w->n_counted > 1) {
-        ha_lint_fix(lint, "%s", ha_all_members_setting(lint->arena, w));
+        ha_lint_fix(lint, "%s", ha_all_members_setting(lint->arena, w->name));
     }
 }
 

@@ -12,8 +12,6 @@
 
 static void doubt_rejoining(struct ha_app *app, const struct ha_app_part *part)
 {
-    struct sim_arena *arena = app->in.arena;
-
     if (part->workload.etcd_form != HA_ETCD_NO_VOLUMES ||
         strcmp(part->behaviour, "copies") != 0 ||
         ha_is_true_at(part->correction, "scales")) {
@@ -21,8 +19,7 @@ static void doubt_rejoining(struct ha_app *app, const struct ha_app_part *part)
     }
     const struct ha_guess guess = {
         .workload = &part->workload,
-        .taken = sim_arena_printf(arena, "workloads.%s.scales=true",
-                                  ha_escaped_key(arena, part->workload.name)),
+        .taken = ha_all_members_setting(app->in.arena, part->workload.name),
         .taken_words = "rejoins its etcd cluster after its pod is replaced (although "
                        "it has no volume)",
         .other_words = "cannot rejoin"};
