@@ -160,12 +160,16 @@ static uint64_t topology_of(const struct ha_target *target, uint32_t n_pods)
 }
 
 /* If no design meets the SLO with its omissions, they cannot tell designs apart. The
- * choice is then made as if the user had excluded them. */
+ * choice is then made as if the user had excluded them. A pass that a row has borrowed
+ * from a similar one does not count, because the winner keeps its own verdict. */
 static bool ignores_omissions(const struct ha_estimates *e,
                               const struct ha_advice_row *row)
 {
     for (const struct ha_candidate *d = e->design; d < e->design + e->n_designs; d++) {
-        if (e->row[d->row].judgement.all == HA_SLO_MET) {
+        const struct ha_advice_row *other = &e->row[d->row];
+
+        if (other->judgement.all == HA_SLO_MET &&
+            other->studied_verdict == HA_SLO_MET) {
             return false;
         }
     }
@@ -345,6 +349,20 @@ static const char *find_tied(const struct ha_estimates *e, struct ha_contest *c,
     return NULL;
 }
 
+/* Returns the first rule that warns more often of one design than of another, or NULL. */
+static const struct ha_lint_rule *first_warning(const struct ha_estimates *e,
+                                                uint32_t of, uint32_t than)
+{
+    for (const struct ha_lint_rule *r = ha_lint_rules;
+         r < ha_lint_rules + HA_N_LINT_RULES; r++) {
+        if (own_warnings(e, &e->design[of].best->lint, r) >
+            own_warnings(e, &e->design[than].best->lint, r)) {
+            return r;
+        }
+    }
+    return NULL;
+}
+
 /* Notes which designs equal the winner, and which one has lost narrowly: the user's
  * own, if it is one of those. */
 static void note_ties(const struct ha_estimates *e, const struct ha_contest *c,
@@ -369,21 +387,9 @@ static void note_ties(const struct ha_estimates *e, const struct ha_contest *c,
             }
         }
     }
-    const struct ha_lint *lint = &e->design[second].best->lint;
-
     choice->runner_up = second;
-    for (uint32_t i = 0; c->offer[second].is_warned && i < lint->n; i++) {
-        const struct ha_lint_rule *rule = lint->finding[i].rule;
-        /* A zone spread also separates the nodes, but is chosen for the zones. */
-        const bool is_by_product =
-            rule == &ha_lint_rules[HA_LINT_shared_node] &&
-            choice->warning == &ha_lint_rules[HA_LINT_shared_zone];
-
-        if (!is_by_product &&
-            own_warnings(e, lint, rule) >
-                own_warnings(e, &e->design[choice->design].best->lint, rule)) {
-            choice->warning = rule;
-        }
+    if (c->offer[second].is_warned) {
+        choice->warning = first_warning(e, second, choice->design);
     }
 }
 

@@ -128,32 +128,40 @@ bool ha_estimates_share(struct ha_estimates *asked, const struct ha_path *path)
     return asked->paid.n > n_before;
 }
 
-static void clear_fix(struct ha_estimates *asked, const struct ha_path *tried,
-                      const char *id)
+/* Notes a fix on which the two paths disagree. */
+static void review_fix(struct ha_estimates *asked, const struct ha_path *tried,
+                       const char *id, bool harms_winner)
 {
-    if (ha_path_is_harmful(tried, id) && !ha_words_have(asked->cleared, id)) {
-        ha_words_add(&asked->cleared, asked->arena, id);
+    struct ha_words *list =
+        harms_winner ? &asked->on_fixes.harmful : &asked->on_fixes.helpful;
+
+    if (ha_path_is_harmful(tried, id) != harms_winner && !ha_words_have(*list, id)) {
+        ha_words_add(list, asked->arena, id);
     }
 }
 
-bool ha_estimates_clear_fixes(struct ha_estimates *asked, const struct ha_path *tried,
-                              const struct ha_path *walked)
+bool ha_estimates_review_fixes(struct ha_estimates *asked, const struct ha_path *tried,
+                               const struct ha_path *walked)
 {
-    const uint32_t n_before = asked->cleared.n;
+    const struct ha_second_opinion before = asked->on_fixes;
 
     for (const struct ha_step *s = walked->first; s != NULL; s = s->next) {
+        if (s->state == HA_STEP_HARMFUL && s->is_setting && s->n_parts == 0) {
+            review_fix(asked, tried, s->id, true);
+        }
         if (!ha_step_is_advised(s)) {
             continue;
         }
-        clear_fix(asked, tried, s->id);
+        review_fix(asked, tried, s->id, false);
         for (uint32_t i = 0; i < s->n_parts; i++) {
-            clear_fix(asked, tried, s->part[i]->id);
+            review_fix(asked, tried, s->part[i]->id, false);
         }
         for (uint32_t i = 0; i < s->with.n; i++) {
-            clear_fix(asked, tried, s->with.word[i]);
+            review_fix(asked, tried, s->with.word[i], false);
         }
     }
-    return asked->cleared.n > n_before;
+    return asked->on_fixes.helpful.n > before.helpful.n ||
+           asked->on_fixes.harmful.n > before.harmful.n;
 }
 
 bool ha_estimates_share_nodes(struct ha_estimates *asked,

@@ -84,12 +84,12 @@ void ha_estimates_fix(struct ha_estimates *e)
 {
     const struct ha_candidate *start = &e->design[e->start_design];
     const struct ha_candidate *end = e->design + e->n_designs;
-    const struct ha_words none = {.n = 0};
+    struct ha_path of_rivals = e->path;
 
+    of_rivals.on_fixes = e->on_fixes;
     for (struct ha_candidate *d = e->design; d < end; d++) {
-        e->path.cleared = d != start ? e->cleared : none;
-        d->fixes = ha_path_with_paid(&e->path, d->root, e->paid);
-        e->path.cleared = none;
+        d->fixes =
+            ha_path_with_paid(d == start ? &e->path : &of_rivals, d->root, e->paid);
         d->best = d->fixes.to;
         if (d->fixed != NULL) { /* This also lets the waypoints know of that study. */
             struct ha_waypoint *fixed = ha_waypoint_of(e->all, d->fixed);

@@ -87,3 +87,9 @@ one_server() {
     answers 0 '.advice.design == "3 replicas"' \
         compare "$t/design.yaml" -f "$t/host.yaml" --replicas 3,5,7 --slo 99.95 --fail-on never
 }
+
+@test "a pass that seven members only borrow from five does not buy them" {
+    echo '{controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}}' | file design.yaml
+    answers 0 '.advice.design == "3 replicas"' compare "$t/design.yaml" --nodes 4 --zones 2 \
+        --node-type Standard_D4as_v5 --replicas 3,5,7 --slo 99.95 --fail-on never
+}
