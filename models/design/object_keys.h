@@ -24,7 +24,7 @@ const char *ha_object_key(struct sim_arena *arena, const struct ha_yaml *manifes
 /* A text as a key or value of a setting, where . [ ] = , have a meaning. */
 const char *ha_escaped_key(struct sim_arena *arena, const char *key);
 
-/* Returns the setting that makes all pods of a workload count as members of its quorum. */
+/* Returns the setting that makes all pods of a quorum count as members. */
 const char *ha_all_members_setting(struct sim_arena *arena, const char *workload);
 
 /* Of two objects with one key: are they in one namespace? Then the later one replaces

@@ -349,7 +349,7 @@ static const char *find_tied(const struct ha_estimates *e, struct ha_contest *c,
     return NULL;
 }
 
-/* Returns the first rule that warns more often of one design than of another, or NULL. */
+/* Returns the first rule that warns more of one design than of another, or NULL. */
 static const struct ha_lint_rule *first_warning(const struct ha_estimates *e,
                                                 uint32_t of, uint32_t than)
 {
