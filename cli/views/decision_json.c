@@ -199,6 +199,7 @@ static json_t *row_tree(struct sim_arena *arena, const struct ha_closed_answer *
                  number_if(f->price.is_known, f->price.usd_month));
     cli_json_set(tree, "cluster_usd_per_month",
                  number_if(f->price.is_known, f->price.cluster_usd_month));
+    cli_json_set(tree, "more_sites", json_integer(f->price.n_more_sites));
     cli_json_set(tree, "result_of", cli_json_text_or_null(f->keys.result_of));
     cli_json_set(tree, "printed_like", cli_json_text_or_null(f->keys.printed_like));
     set_failures(tree, arena, a, r);

@@ -158,6 +158,7 @@ slide_says() {
         --set catalog.net.rtt.inter_zone=7ms --charts "$t/deck"
     says "round-trip time of 7 ms"
     slide_says "round-trip time of 7 ms"
+    is '[.advice.summary.rows[] | select(.current or .recommended).more_sites] == [0, 2]'
 }
 
 @test "four members do not stay by chance" {
