@@ -15,8 +15,7 @@
 /* Designs are compared on equal terms. So if the steps to the winner buy something, all
  * designs get it, and a design that cannot take the winner's fix gets the nodes for it.
  * A fix that harms only the user's design, as a probe can harm two members, is not held
- * against the winner's rivals either. Nor do they get one that harms the winner, as a
- * zone spread can if it keeps pods from leaving one of only two zones.
+ * against the winner's rivals either.
  * A single design that still misses --survive is tried again too, because a paid step
  * may make a proposal possible. Returns true if the terms have changed. */
 static bool equalize(struct ha_estimates *asked, const struct ha_estimates *estimates,
@@ -28,7 +27,7 @@ static bool equalize(struct ha_estimates *asked, const struct ha_estimates *esti
     return ha_estimates_share(asked, &walked->path) ||
            ha_estimates_share_nodes(asked, walked, winner) ||
            (walked->n_designs > 2 &&
-            ha_estimates_review_fixes(asked, &estimates->path, &walked->path));
+            ha_estimates_clear_fixes(asked, &estimates->path, &walked->path));
 }
 
 /* On new terms, the first two stages run again from the start. No simulation is

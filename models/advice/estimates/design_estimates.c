@@ -128,40 +128,32 @@ bool ha_estimates_share(struct ha_estimates *asked, const struct ha_path *path)
     return asked->paid.n > n_before;
 }
 
-/* Notes a fix on which the two paths disagree. */
-static void review_fix(struct ha_estimates *asked, const struct ha_path *tried,
-                       const char *id, bool harms_winner)
+static void clear_fix(struct ha_estimates *asked, const struct ha_path *tried,
+                      const char *id)
 {
-    struct ha_words *list =
-        harms_winner ? &asked->on_fixes.harmful : &asked->on_fixes.helpful;
-
-    if (ha_path_is_harmful(tried, id) != harms_winner && !ha_words_have(*list, id)) {
-        ha_words_add(list, asked->arena, id);
+    if (ha_path_is_harmful(tried, id) && !ha_words_have(asked->cleared, id)) {
+        ha_words_add(&asked->cleared, asked->arena, id);
     }
 }
 
-bool ha_estimates_review_fixes(struct ha_estimates *asked, const struct ha_path *tried,
-                               const struct ha_path *walked)
+bool ha_estimates_clear_fixes(struct ha_estimates *asked, const struct ha_path *tried,
+                              const struct ha_path *walked)
 {
-    const struct ha_second_opinion before = asked->on_fixes;
+    const uint32_t n_before = asked->cleared.n;
 
     for (const struct ha_step *s = walked->first; s != NULL; s = s->next) {
-        if (s->state == HA_STEP_HARMFUL && s->is_setting && s->n_parts == 0) {
-            review_fix(asked, tried, s->id, true);
-        }
         if (!ha_step_is_advised(s)) {
             continue;
         }
-        review_fix(asked, tried, s->id, false);
+        clear_fix(asked, tried, s->id);
         for (uint32_t i = 0; i < s->n_parts; i++) {
-            review_fix(asked, tried, s->part[i]->id, false);
+            clear_fix(asked, tried, s->part[i]->id);
         }
         for (uint32_t i = 0; i < s->with.n; i++) {
-            review_fix(asked, tried, s->with.word[i], false);
+            clear_fix(asked, tried, s->with.word[i]);
         }
     }
-    return asked->on_fixes.helpful.n > before.helpful.n ||
-           asked->on_fixes.harmful.n > before.harmful.n;
+    return asked->cleared.n > n_before;
 }
 
 bool ha_estimates_share_nodes(struct ha_estimates *asked,

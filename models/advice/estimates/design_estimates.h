@@ -247,7 +247,8 @@ struct ha_estimates {
     uint32_t start_design;
 
     struct ha_words paid; /* The ids of the paid steps that every design gets. */
-    struct ha_second_opinion on_fixes; /* It holds for all designs but the user's. */
+    /* The ids of the fixes that harm the user's design, but not the winner. */
+    struct ha_words cleared;
     /* True if every design gets enough on-demand nodes for its members. */
     bool avoids_spot;
 
@@ -291,11 +292,11 @@ const struct ha_estimates *ha_estimate(const struct ha_estimates *asked);
  * them. Returns true if at least one of them is new. */
 bool ha_estimates_share(struct ha_estimates *asked, const struct ha_path *path);
 
-/* Adds to asked->on_fixes the fixes that help on the winner's path `walked` and did
- * harm on the path `tried` of the user's design, or the other way round. Returns true
- * if at least one of them is new. */
-bool ha_estimates_review_fixes(struct ha_estimates *asked, const struct ha_path *tried,
-                               const struct ha_path *walked);
+/* Adds to asked->cleared the fixes that the winner's path `walked` recommends, although
+ * they did harm on the path `tried` of the user's design. Returns true if at least one
+ * of them is new. */
+bool ha_estimates_clear_fixes(struct ha_estimates *asked, const struct ha_path *tried,
+                              const struct ha_path *walked);
 
 /* Sets asked->avoids_spot if the winner keeps its members off spot nodes, and a rival
  * has too few other nodes for that. Returns true if this is new. */

@@ -86,7 +86,7 @@ void ha_estimates_fix(struct ha_estimates *e)
     const struct ha_candidate *end = e->design + e->n_designs;
     struct ha_path of_rivals = e->path;
 
-    of_rivals.on_fixes = e->on_fixes;
+    of_rivals.cleared = e->cleared;
     for (struct ha_candidate *d = e->design; d < end; d++) {
         d->fixes =
             ha_path_with_paid(d == start ? &e->path : &of_rivals, d->root, e->paid);

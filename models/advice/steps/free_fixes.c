@@ -49,14 +49,6 @@ static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix
     return true;
 }
 
-static bool does_harm(const struct ha_path *p, const char *id)
-{
-    if (ha_words_have(p->on_fixes.helpful, id)) {
-        return false;
-    }
-    return ha_words_have(p->on_fixes.harmful, id) || ha_path_is_harmful(p, id);
-}
-
 /* Returns the fixes of a design that are not `done`, and adds them to that list. */
 static struct ha_step *list_fixes(struct ha_path *p, struct ha_waypoint *at,
                                   struct ha_words *done, bool is_picky)
@@ -65,9 +57,11 @@ static struct ha_step *list_fixes(struct ha_path *p, struct ha_waypoint *at,
 
     for (struct ha_step **link = &first; *link != NULL;) {
         const struct ha_step *fix = *link;
+        const bool is_harmful =
+            ha_path_is_harmful(p, fix->id) && !ha_words_have(p->cleared, fix->id);
 
         if (!fix->is_setting || fix->own_words.n == 0 || ha_step_is_locked(p, fix) ||
-            ha_words_have(*done, fix->id) || (is_picky && does_harm(p, fix->id))) {
+            ha_words_have(*done, fix->id) || (is_picky && is_harmful)) {
             *link = fix->next;
         } else {
             ha_words_add(done, &p->all->arena, fix->id);

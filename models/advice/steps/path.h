@@ -58,11 +58,6 @@ struct ha_path_wishes {
     bool ignores_losses;
 };
 
-/* The ids of fixes that behave otherwise on the winner than on the user's design. */
-struct ha_second_opinion {
-    struct ha_words helpful, harmful;
-};
-
 struct ha_path {
     struct ha_waypoints *all;
     struct ha_path_wishes wishes;
@@ -78,7 +73,8 @@ struct ha_path {
     /* If no step is simulated, ha_decide lists the rules and the settings of the free
      * fixes here. */
     struct ha_words untried_rules, untried_settings;
-    struct ha_second_opinion on_fixes; /* It overrules what was found at `start`. */
+    /* The ids of fixes that a design gets, although they do harm at `start`. */
+    struct ha_words cleared;
 
     /* The remaining fields are private. */
     struct ha_step *open; /* The steps that are offered, but not taken yet. */

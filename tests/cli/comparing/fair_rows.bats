@@ -195,11 +195,3 @@ slide_says() {
         compare "$t/embedded.yaml" --replicas 3,5 --survive drain "${short[@]}" \
         --set controlPlane.statefulSet.persistence.volumeClaim.storageClass=synology
 }
-
-@test "a zone spread that harms the winner is not given to its rivals" {
-    # These disks can move to the other zone, and the spread would keep their pods from following.
-    echo '{controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}}' >"$t/design.yaml"
-    ask compare "$t/design.yaml" --nodes 12 --zones 2 --node-type Standard_D4as_v5 --replicas 3,5 \
-        --slo 99.93 --survive node
-    is '[.advice.summary.rows[].fixes | select(. != [])] | length == 2 and all(index("shared-zone") | not)'
-}
