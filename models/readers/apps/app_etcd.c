@@ -569,8 +569,7 @@ bool ha_etcd_probes_health(const struct ha_yaml *workload)
     for (uint32_t i = 0; i < ha_yaml_count(all); i++) {
         const struct ha_yaml *probe = ha_yaml_get(all->item[i], "readinessProbe");
 
-        does |=
-            !ha_yaml_is_null(probe) && ha_yaml_is_null(ha_yaml_get(probe, "tcpSocket"));
+        does |= ha_probe_waits_for_start(probe, true);
     }
     return does;
 }

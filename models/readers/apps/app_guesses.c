@@ -251,7 +251,7 @@ static struct ha_guess guess_separate(struct ha_app *app,
     }
     return (struct ha_guess){
         .workload = w,
-        .taken = setting(app, w->name, "scales=true"),
+        .taken = ha_all_members_setting(app->in.arena, w->name),
         .other = every_pod(app, part),
         .taken_words = TEXT("shares data between its pods (although %s)", why),
         .other_words = "needs every pod"};
@@ -441,7 +441,7 @@ static struct ha_guess guess_members(struct ha_app *app, const struct ha_app_par
     }
     return (struct ha_guess){
         .workload = w,
-        .taken = setting(app, w->name, "scales=true"),
+        .taken = ha_all_members_setting(app->in.arena, w->name),
         .other = can_vote ? setting(app, w->name, TEXT("needs=%u", majority)) : NULL,
         .taken_words =
             TEXT("has no members without pods (although it is configured for %u "

@@ -7,12 +7,11 @@
  * QuorumPeer.java). A mere number, such as Consul's -bootstrap-expect, only says how
  * many members start the cluster. A member without a pod is a doubt (app_guesses.c).
  */
-#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
+#include "models/design/object_keys.h"
 #include "models/readers/apps/app_etcd.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_parts.h"
@@ -20,7 +19,13 @@
 #include "models/readers/apps/app_texts.h"
 #include "models/text/number_text.h"
 
-#define MAJORITY_MARKS "w=majority|writeconcern=majority"
+/* The text of a Secret keeps its case. */
+#define CONCERN_MARKS  "?w=|&w=|?W=|&W=|writeconcern="
+#define MAJORITY_MARKS "w=majority|W=majority|writeconcern=majority"
+/* What may follow such a mark and is no custom name: a nested key, or a constant of the
+ * Java driver (com.mongodb.WriteConcern) that waits for at most a majority. */
+#define BUILT_IN_CONCERNS                                                              \
+    "majority|w=|j=|wtimeout|w1 |acknowledged|unacknowledged|journaled"
 
 /* Counts keys such as server.2, with which ZooKeeper lists its members. Returns 0 if a
  * script may write further ones. */
@@ -239,8 +244,9 @@ static void spare_minority(struct ha_app *app, struct ha_workload *w,
                                w->name, w->n_counted, w->replicas),
                       "%.60s is configured for %u member%s, so additional pods add no "
                       "redundancy. Configure it to include every pod, or assume that "
-                      "it does: --set workloads.%.60s.scales=true",
-                      w->name, n, n == 1 ? "" : "s", w->name);
+                      "it does: --set %s",
+                      w->name, n, n == 1 ? "" : "s",
+                      ha_all_members_setting(app->in.arena, w->name));
 }
 
 /* A chart writes its list anew for another size, so a what-if may grow a cluster. A
@@ -294,26 +300,15 @@ struct concern {
     double majority, all, most; /* in members */
 };
 
-/* Does a URL name a custom concern, as in w=threeSites? Its rule is kept in the replica
- * set, where nines cannot see it ("Configure Replica Set Tag Sets"). */
-static bool has_custom_concern(const char *text)
-{
-    for (const char *at = strpbrk(text, "?&"); at != NULL; at = strpbrk(at + 1, "?&")) {
-        if (strncasecmp(at + 1, "w=", 2) == 0 && isalpha((unsigned char)at[3]) &&
-            strncasecmp(at + 3, "majority", strlen("majority")) != 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
+/* A custom concern, as in w=threeSites, may wait for every member. Its rule is kept in
+ * the replica set, where nines cannot see it ("Configure Replica Set Tag Sets"). */
 static void raise_concern(struct concern *c, const char *settings)
 {
-    c->most = ha_settings_most(settings, "?w=|&w=|writeconcern=", c->most);
+    c->most = ha_settings_most(settings, CONCERN_MARKS, c->most);
     if (ha_settings_have(settings, MAJORITY_MARKS)) {
         c->most = fmax(c->most, c->majority);
     }
-    if (has_custom_concern(settings)) {
+    if (ha_settings_have_other_name(settings, CONCERN_MARKS, BUILT_IN_CONCERNS)) {
         c->most = c->all;
     }
 }

@@ -367,6 +367,9 @@ void ha_app_read_releases(struct ha_app *app, struct ha_app_part *part);
 void ha_app_read_containers(struct ha_app *app, struct ha_app_part *part);
 /* Returns an estimate of how long the part's program needs to start. */
 struct ha_delay_range ha_app_guess_start(const struct ha_app_part *part);
+/* Does this probe pass only once the program has started? A test of the port does not,
+ * if the program opens its port at once. */
+bool ha_probe_waits_for_start(const struct ha_yaml *probe, bool opens_at_once);
 /* Compares the program's start time with the part's probes, to find when a pod becomes
  * Ready and whether a probe kills it first. */
 void ha_app_read_start(struct ha_app *app, struct ha_app_part *part,

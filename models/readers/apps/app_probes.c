@@ -156,8 +156,7 @@ static void read_kill(struct ha_app *app, const struct ha_yaml *container, uint3
     }
 }
 
-/* Does this probe pass only once the program has started? */
-static bool waits_for_start(const struct ha_yaml *probe, bool opens_at_once)
+bool ha_probe_waits_for_start(const struct ha_yaml *probe, bool opens_at_once)
 {
     const bool tests_port = !ha_yaml_is_null(ha_yaml_get(probe, "tcpSocket"));
 
@@ -167,9 +166,12 @@ static bool waits_for_start(const struct ha_yaml *probe, bool opens_at_once)
 /* The injector of Istio completes a container with the image "auto". */
 static bool has_probe(const struct ha_yaml *container, bool opens_at_once)
 {
+    const struct ha_yaml *readiness = ha_yaml_get(container, "readinessProbe");
+    const struct ha_yaml *startup = ha_yaml_get(container, "startupProbe");
+
     return strcmp(ha_yaml_text_at(container, "image"), "auto") == 0 ||
-           waits_for_start(ha_yaml_get(container, "readinessProbe"), opens_at_once) ||
-           waits_for_start(ha_yaml_get(container, "startupProbe"), opens_at_once);
+           ha_probe_waits_for_start(readiness, opens_at_once) ||
+           ha_probe_waits_for_start(startup, opens_at_once);
 }
 
 /* The pods of operators, which have no apiVersion, may be read without their probes. */

@@ -398,6 +398,12 @@ static bool ends_mark(char c)
     return c == '\0' || c == '|';
 }
 
+static const char *next_mark(const char *mark)
+{
+    mark += strcspn(mark, "|");
+    return mark + (*mark == '|');
+}
+
 /* The end of the mark, if the text has it here; else NULL. A star takes as few
  * characters as it can. Each level of the recursion is one star of the mark. */
 static const char *match(const char *at, const char *mark)
@@ -450,7 +456,8 @@ static const char *find(const char *settings, const char **from, const char *mar
 /* The first text behind one of the marks that begins with a digit, or with anything. */
 static const char *find_value(const char *settings, const char *marks, bool is_number)
 {
-    for (const char *mark = marks; mark != NULL && *mark != '\0';) {
+    for (const char *mark = marks; mark != NULL && *mark != '\0';
+         mark = next_mark(mark)) {
         const char *from = settings;
 
         for (const char *at = find(settings, &from, mark); at != NULL;
@@ -460,8 +467,6 @@ static const char *find_value(const char *settings, const char *marks, bool is_n
                 return at;
             }
         }
-        mark += strcspn(mark, "|");
-        mark += *mark == '|';
     }
     return NULL;
 }
@@ -469,6 +474,32 @@ static const char *find_value(const char *settings, const char *marks, bool is_n
 bool ha_settings_have(const char *settings, const char *marks)
 {
     return find_value(settings, marks, false) != NULL;
+}
+
+static bool begins_with_mark(const char *at, const char *marks)
+{
+    for (const char *mark = marks; *mark != '\0'; mark = next_mark(mark)) {
+        if (match(at, mark) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ha_settings_have_other_name(const char *settings, const char *marks,
+                                 const char *known)
+{
+    for (const char *mark = marks; *mark != '\0'; mark = next_mark(mark)) {
+        const char *from = settings;
+
+        for (const char *at = find(settings, &from, mark); at != NULL;
+             at = find(settings, &from, mark)) {
+            if (isalpha((unsigned char)*at) && !begins_with_mark(at, known)) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 /* Is `at` within a word that is no flag, and neither side of NAME=VALUE? */
@@ -489,7 +520,8 @@ static bool is_within_command(const char *settings, const char *at)
 
 bool ha_settings_have_words(const char *settings, const char *marks)
 {
-    for (const char *mark = marks; mark != NULL && *mark != '\0';) {
+    for (const char *mark = marks; mark != NULL && *mark != '\0';
+         mark = next_mark(mark)) {
         const size_t n = strcspn(mark, "|");
         const char *from = settings;
 
@@ -499,7 +531,6 @@ bool ha_settings_have_words(const char *settings, const char *marks)
                 return true;
             }
         }
-        mark += n + (mark[n] == '|');
     }
     return false;
 }
@@ -533,7 +564,8 @@ double ha_settings_least(const char *settings, const char *names, double most)
 
 double ha_settings_most(const char *settings, const char *names, double least)
 {
-    for (const char *mark = names; mark != NULL && *mark != '\0';) {
+    for (const char *mark = names; mark != NULL && *mark != '\0';
+         mark = next_mark(mark)) {
         const char *from = settings;
 
         for (const char *at = find(settings, &from, mark); at != NULL;
@@ -542,8 +574,6 @@ double ha_settings_most(const char *settings, const char *names, double least)
 
             least = number > least ? number : least;
         }
-        mark += strcspn(mark, "|");
-        mark += *mark == '|';
     }
     return least;
 }

@@ -52,6 +52,10 @@ bool ha_settings_have(const char *settings, const char *marks);
  * or a value. */
 bool ha_settings_have_words(const char *settings, const char *marks);
 
+/* Is one of the marks followed by a letter, and by none of the marks `known`? */
+bool ha_settings_have_other_name(const char *settings, const char *marks,
+                                 const char *known);
+
 /* Searches for the marks in `names`, and returns the word after the first match, or
  * NULL. */
 const char *ha_settings_word(struct sim_arena *arena, const char *settings,

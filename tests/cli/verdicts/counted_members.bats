@@ -63,7 +63,9 @@ three() {
 
 @test "a write concern that needs more pods than an election is a doubt" {
     for row in '0 3 w=2' '0 3 w=majority' '0 5 w=3' '4 5 x=1&w=5' '4 3 w=3' \
-        '4 3 w=threeSites' '4 5 x=1&w=east' '0 3 view=all'; do
+        '4 3 w=threeSites' '4 5 x=1&w=east' '0 3 view=all' \
+        '4 3 writeConcern=threeSites' '0 3 writeConcern=majority' \
+        '0 3 writeConcern=ACKNOWLEDGED' '0 3 writeConcern=W1' '4 3 writeConcern=W3'; do
         read -r wanted n concern <<<"$row"
         {
             store db "$n" mongo:8 '--replSet rs'
