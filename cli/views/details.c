@@ -190,7 +190,8 @@ static const char *rate_words(struct cli_document *doc, double per_year)
 static void add_gap(struct cli_document *doc, const struct ha_decision *d)
 {
     const struct ha_slo_gap *gap = &d->gap;
-    const char *periods = ha_slo_words(&d->slo, d->row->finding.result->year_s).plural;
+    const struct ha_window_words period =
+        ha_slo_words(&d->slo, d->row->finding.result->year_s);
 
     if (gap->met_if_rare.is_known) {
         cli_add_sentence(
@@ -198,12 +199,12 @@ static void add_gap(struct cli_document *doc, const struct ha_decision *d)
                       "SLO.",
                       ha_cause_plural(gap->cause), rate_words(doc, gap->low_per_year),
                       rate_words(doc, gap->rate_per_year), 100 * gap->met_if_rare.value,
-                      periods));
+                      period.plural));
     }
     if (gap->met_if_never.is_known) {
         cli_add_sentence(doc, TEXT("Without %s, %.0f%% of %s would meet the SLO.",
                                    ha_cause_plural(gap->cause),
-                                   100 * gap->met_if_never.value, periods));
+                                   100 * gap->met_if_never.value, period.plural));
     }
 }
 

@@ -3,6 +3,7 @@
 #include <criterion/criterion.h>
 
 #include "models/analysis/downtime_split.h"
+#include "tests/support/kept.h"
 
 #define CHANGE  "change-induced outage"
 #define ROLLOUT "bad roll-out"
@@ -87,7 +88,7 @@ Test(downtime_split, a_cause_is_common_as_far_as_every_design_has_it)
                            cases[i].name);
         cr_expect_float_eq(split.common_s.value + split.own_s.value,
                            first.total_s.value, 1e-6);
-        cr_expect_str_eq(ha_own_part_text(&split).s, cases[i].own, "%s: %s",
+        cr_expect_str_eq(KEPT(ha_own_part_text(&split)).s, cases[i].own, "%s: %s",
                          cases[i].name, ha_own_part_text(&split).s);
     }
 }
@@ -137,6 +138,6 @@ Test(downtime_split, one_design_and_models_without_pods_have_no_split)
     const struct ha_split split = ha_split_of(&design, &none);
 
     cr_expect_eq(none.n, 0);
-    cr_expect_str_eq(ha_own_part_text(&split).s, "-");
+    cr_expect_str_eq(KEPT(ha_own_part_text(&split)).s, "-");
     cr_expect_eq(ha_find_common(systems, 2).n, 0);
 }

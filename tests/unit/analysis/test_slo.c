@@ -6,6 +6,7 @@
 
 #include "models/analysis/slo.h"
 #include "models/analysis/slo_study.h"
+#include "tests/support/kept.h"
 #include "tests/support/kofn.h"
 
 /* The advice after a result whose downtime is known to +-width; 94.9 to 95.2 % of years
@@ -23,8 +24,8 @@ static struct ha_text advice(double width)
 
 Test(slo, advice_asks_for_a_precision_that_can_be_reached)
 {
-    cr_assert_str_eq(advice(0.02).s, "--precision 0.5%");
-    cr_assert_str_eq(advice(0.002).s, "--precision 0.12%");
+    cr_assert_str_eq(KEPT(advice(0.02)).s, "--precision 0.5%");
+    cr_assert_str_eq(KEPT(advice(0.002)).s, "--precision 0.12%");
 }
 
 static volatile sig_atomic_t stop_now;

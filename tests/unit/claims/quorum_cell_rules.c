@@ -4,6 +4,7 @@
 
 #include "models/claims/quorum_cells.h"
 #include "models/wording/design_cells.h"
+#include "tests/support/kept.h"
 
 static struct ha_answer_row row_of(uint32_t n_members, struct sim_estimate per_year)
 {
@@ -18,8 +19,8 @@ static void expect_cells(struct ha_answer_row a, struct ha_answer_row b,
     struct ha_answer_row row[] = {a, b};
 
     ha_choose_quorum_cells(row, 2);
-    cr_expect_str_eq(ha_quorum_cell(&row[0].design.quorum).s, first);
-    cr_expect_str_eq(ha_quorum_cell(&row[1].design.quorum).s, second);
+    cr_expect_str_eq(KEPT(ha_quorum_cell(&row[0].design.quorum)).s, first);
+    cr_expect_str_eq(KEPT(ha_quorum_cell(&row[1].design.quorum)).s, second);
 }
 
 /* Two rows of one size lose their quorum once in a and b years, to a factor of two. The

@@ -6,6 +6,7 @@
 #include <math.h>
 
 #include "models/drills/play/repeats.h"
+#include "tests/support/kept.h"
 #include "tests/support/samples.h"
 
 #define DESIGNS "configs/designs/"
@@ -285,7 +286,7 @@ Test(outcomes, a_restore_loses_half_of_the_time_between_backups)
 {
     const struct ha_outcomes o = measure(GUIDE, "catalog.backup.interval=1h");
 
-    cr_expect_str_eq(ha_outcome_text(&o, HA_OUTCOME_RESTORE_LOSS).s, "30 min");
+    cr_expect_str_eq(KEPT(ha_outcome_text(&o, HA_OUTCOME_RESTORE_LOSS)).s, "30 min");
     cr_expect_eq(o.of[RESTORE].tail_s, 3600);
 }
 

@@ -7,6 +7,7 @@
 #include <math.h>
 
 #include "models/drills/survival.h"
+#include "tests/support/kept.h"
 
 Test(stops, a_brief_loss_of_the_majority_is_down_and_a_failover_is_not)
 {
@@ -18,9 +19,9 @@ Test(stops, a_brief_loss_of_the_majority_is_down_and_a_failover_is_not)
     cr_expect_eq(stops.stop_s, 700);
     cr_expect_eq(stops.n_down, 3);
     cr_expect_eq(stops.down_s, 41);
-    cr_expect_str_eq(ha_stops_effect(&stops).s, "down up to 12 min (60% risk)");
-    cr_expect_str_eq(ha_stops_state(&stops).s, "down up to 12 min");
-    cr_expect_str_eq(ha_stops_risk(&stops).s, "(60% risk)");
+    cr_expect_str_eq(KEPT(ha_stops_effect(&stops)).s, "down up to 12 min (60% risk)");
+    cr_expect_str_eq(KEPT(ha_stops_state(&stops)).s, "down up to 12 min");
+    cr_expect_str_eq(KEPT(ha_stops_risk(&stops)).s, "(60% risk)");
 }
 
 Test(stops, a_failover_counts_although_most_losses_miss_the_leader)
@@ -49,7 +50,7 @@ Test(stops, the_effect_never_rounds_to_a_verdict)
     };
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-        cr_expect_str_eq(ha_stops_effect(&cases[i].stops).s, cases[i].words);
+        cr_expect_str_eq(KEPT(ha_stops_effect(&cases[i].stops)).s, cases[i].words);
     }
 }
 
@@ -144,7 +145,7 @@ Test(stops, long_outages_are_not_hidden_by_more_short_ones)
     const struct ha_stops mixed = ha_stops_count(mixed_s, NULL, 10);
 
     cr_expect_eq(mixed.down_s, 520);
-    cr_expect_str_eq(ha_stops_effect(&mixed).s, "down up to 8 h (60% risk)");
+    cr_expect_str_eq(KEPT(ha_stops_effect(&mixed)).s, "down up to 8 h (60% risk)");
     cr_expect_eq(ha_stops_count(smooth_s, NULL, 7).long_s, 800);
 }
 
@@ -155,7 +156,7 @@ Test(stops, hours_do_not_get_the_risk_of_minutes)
     const struct ha_stops mixed = ha_stops_count(mixed_s, NULL, 10);
     const struct ha_stops brief = ha_stops_count(brief_s, NULL, 5);
 
-    cr_expect_str_eq(ha_stops_effect(&mixed).s, "down up to 3 h (80% risk)");
+    cr_expect_str_eq(KEPT(ha_stops_effect(&mixed)).s, "down up to 3 h (80% risk)");
     cr_expect(!brief.is_mixed);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Dates as exports write them. The day number was computed with date(1). */
 #include "models/text/date_text.h"
+#include "tests/support/kept.h"
 
 #include <criterion/criterion.h>
 #include <math.h>
@@ -31,7 +32,7 @@ Test(date_text, days_without_a_time)
         cr_assert_eq(date_of(texts[i]).day, MARCH_14_2024, "%s", texts[i]);
         cr_assert(isnan(date_of(texts[i]).time_s), "%s", texts[i]);
     }
-    cr_assert_str_eq(ha_day_text(MARCH_14_2024).s, "2024-03-14");
+    cr_assert_str_eq(KEPT(ha_day_text(MARCH_14_2024)).s, "2024-03-14");
 }
 
 Test(date_text, days_with_a_time)

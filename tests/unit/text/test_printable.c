@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Unsafe characters, the width of text, and shortened names. */
 #include "models/text/printable.h"
+#include "tests/support/kept.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
@@ -33,10 +34,10 @@ Test(printable, forbidden_characters_and_commands_become_spaces)
 Test(printable, names_are_cut_between_characters_by_columns)
 {
     cr_expect_eq(ha_text_width("a名e\xCC\x81"), 4);
-    cr_expect_str_eq(ha_short("名名名", 6).s, "名名名");
-    cr_expect_str_eq(ha_short("名名名", 5).s, "名名…");
-    cr_expect_str_eq(ha_short("名名名", 4).s, "名…");
-    cr_expect_str_eq(ha_short("abcdef", 5).s, "abcd…");
+    cr_expect_str_eq(KEPT(ha_short("名名名", 6)).s, "名名名");
+    cr_expect_str_eq(KEPT(ha_short("名名名", 5)).s, "名名…");
+    cr_expect_str_eq(KEPT(ha_short("名名名", 4)).s, "名…");
+    cr_expect_str_eq(KEPT(ha_short("abcdef", 5)).s, "abcd…");
 
     char accents[1201] = "";
 

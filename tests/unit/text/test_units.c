@@ -9,6 +9,7 @@
 #include "models/text/number_text.h"
 
 #include "sim/model.h"
+#include "tests/support/kept.h"
 
 static double duration(const char *text)
 {
@@ -235,18 +236,18 @@ Test(units, availability_shows_two_digits_of_the_loss)
                {1.6e-12, "99.99999999984%", "11.7"}};
 
     for (size_t i = 0; i < sizeof(row) / sizeof(row[0]); i++) {
-        cr_assert_str_eq(ha_availability(row[i].loss).s, row[i].percent);
-        cr_assert_str_eq(ha_nines(row[i].loss).s, row[i].nines);
+        cr_assert_str_eq(KEPT(ha_availability(row[i].loss)).s, row[i].percent);
+        cr_assert_str_eq(KEPT(ha_nines(row[i].loss)).s, row[i].nines);
     }
 }
 
 Test(units, amounts_are_printed)
 {
-    cr_assert_str_eq(ha_bytes((int64_t)16 << 30).s, "16Gi");
-    cr_assert_str_eq(ha_bytes(512 << 20).s, "512Mi");
-    cr_assert_str_eq(ha_bytes(1020 << 20).s, "1020Mi");
-    cr_assert_str_eq(ha_bytes(3 << 19).s, "1.5Mi");
-    cr_assert_str_eq(ha_bytes(12).s, "12");
-    cr_assert_str_eq(ha_cpu(500).s, "500m");
-    cr_assert_str_eq(ha_cpu(4000).s, "4");
+    cr_assert_str_eq(KEPT(ha_bytes((int64_t)16 << 30)).s, "16Gi");
+    cr_assert_str_eq(KEPT(ha_bytes(512 << 20)).s, "512Mi");
+    cr_assert_str_eq(KEPT(ha_bytes(1020 << 20)).s, "1020Mi");
+    cr_assert_str_eq(KEPT(ha_bytes(3 << 19)).s, "1.5Mi");
+    cr_assert_str_eq(KEPT(ha_bytes(12)).s, "12");
+    cr_assert_str_eq(KEPT(ha_cpu(500)).s, "500m");
+    cr_assert_str_eq(KEPT(ha_cpu(4000)).s, "4");
 }
