@@ -13,21 +13,20 @@ SHELL       := /bin/bash
 .SHELLFLAGS := -o pipefail -c
 VARIANT ?= release
 SYSTEM  := $(shell uname -s)
-CC      ?= gcc
 ifeq ($(origin CC),default)
-CC      := $(if $(filter Darwin,$(SYSTEM)),clang,gcc)
+CC      := $(shell configs/package/compiler.sh)
 endif
 JOBS    ?= $(shell nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)
 B       := build/$(VARIANT)
 
-STD     := -std=c17 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE
+STD     := -std=c23 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE
 WARN    := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wdouble-promotion \
            -Wstrict-prototypes -Wmissing-prototypes -Wwrite-strings -Wcast-qual \
            -Wvla -Wundef -Wformat=2 -fno-common -ffp-contract=off $(WERROR)
 # Warnings are errors only with WERROR=-Werror, as in CI and `make check`: a newer compiler
-# must not stop a user's build. Two warnings of clang are false alarms: on each use of NAN
-# and INFINITY, which are floats, and on SIM_CHECK(!"what went wrong").
-CLANG_WARN := -Wno-double-promotion -Wno-string-conversion
+# must not stop a user's build. Three warnings of clang are false alarms: on each use of NAN
+# and INFINITY, which are floats, on SIM_CHECK(!"what went wrong"), and on counts in an enum.
+CLANG_WARN := -Wno-double-promotion -Wno-string-conversion -Wno-enum-float-conversion
 WARN    += $(if $(findstring clang,$(CC))$(filter Darwin,$(SYSTEM)),$(CLANG_WARN))
 DEFS    := -I. -DHAVE_INLINE -DGSL_RANGE_CHECK_OFF
 # -g1 is enough for stack traces. For a debugger, use VARIANT=debug or CFLAGS=-g.
@@ -92,13 +91,14 @@ help: ## list the targets
 	  awk -F':[^#]*## ' '{printf "  %-21s %s\n", $$1, $$2}'
 
 # ---- dependencies -----------------------------------------------------------
-DEB_BUILD := gcc make libc6-dev libgsl-dev libyaml-dev libjansson-dev librandom123-dev \
-             libsuitesparse-dev libsqlite3-dev libutf8proc-dev libcsv-dev nettle-dev
+DEB_BUILD := $(filter clang-22,$(CC)) binutils make libc6-dev libgsl-dev libyaml-dev \
+             libjansson-dev librandom123-dev libsuitesparse-dev libsqlite3-dev \
+             libutf8proc-dev libcsv-dev nettle-dev
 DEB_RUN   := gnuplot-nox fonts-dejavu-core fonts-liberation
 DEB_TEST  := libcriterion-dev bats jq python3-jsonschema python3-yaml git groff-base \
              poppler-utils patch curl
 DEB_SLOW  := chromium openmpi-bin iproute2
-DEB_CHECK := clang clang-format clang-tidy libclang-rt-14-dev flake8 mypy shellcheck
+DEB_CHECK := clang-22 clang-format clang-tidy-22 libclang-rt-22-dev flake8 mypy shellcheck
 DEB_ALL   := $(DEB_BUILD) $(DEB_RUN) $(DEB_TEST)
 BREW_ALL  := gsl libyaml jansson suite-sparse utf8proc libcsv nettle gnuplot
 SUDO      := $(shell [ "$$(id -u)" = 0 ] || echo sudo)

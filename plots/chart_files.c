@@ -231,7 +231,7 @@ static int finish(const char *dir, const char *name, const char *end_of_name,
 
     if (file != NULL) {
         if (fseek(file, -TAIL_BYTES, SEEK_END) != 0) {
-            rewind(file); /* it is shorter */
+            fseek(file, 0, SEEK_SET); /* it is shorter */
         }
         const size_t n = fread(tail, 1, sizeof(tail), file);
         const size_t date = find_last(tail, n, "/CreationDate (");

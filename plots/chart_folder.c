@@ -286,8 +286,11 @@ void plot_draft_remove(const char *draft)
     if (folder == NULL) {
         return;
     }
+    const int fd = dirfd(folder);
+
+    SIM_CHECK(fd >= 0);
     for (const struct dirent *e = readdir(folder); e != NULL; e = readdir(folder)) {
-        unlinkat(dirfd(folder), e->d_name, 0); /* fails for "." and ".." */
+        unlinkat(fd, e->d_name, 0); /* fails for "." and ".." */
     }
     closedir(folder);
     rmdir(draft);

@@ -4,7 +4,6 @@
 #ifndef PLOT_TEXT_ROW_H
 #define PLOT_TEXT_ROW_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define PLOT_MOST_ROW_TEXTS 100

@@ -21,7 +21,9 @@ CODE_DIRS   = .ci $(filter-out build/,$(wildcard */))
 # Steps that the analyser takes in one function. `make check` takes clang's own limit.
 TIDY_NODES ?= 20000
 TIDY_DEPTH  = -Xclang -analyzer-config -Xclang max-nodes=$(TIDY_NODES)
-CHECK_FILES = TIDY_FLAGS='$(STD) $(DEFS) $(TIDY_DEPTH)' JOBS=$(JOBS) tests/style/check_files.sh
+# The analyser of clang 22 does not know the va_start of C23, so it is shown the older one.
+TIDY_STD    = $(STD) -D__builtin_c23_va_start=__builtin_va_start
+CHECK_FILES = TIDY_FLAGS='$(TIDY_STD) $(DEFS) $(TIDY_DEPTH)' JOBS=$(JOBS) tests/style/check_files.sh
 
 check-new: ## format and linters over all files that tests/style/exempt.txt does not name
 	@$(CHECK_FILES) $$(find $(CODE_DIRS) -type f)
@@ -78,7 +80,7 @@ tidy-files: $(TIDY_STAMPS)
 
 build/tidy/%.ok: %.c build/release/%.o .clang-tidy
 	@mkdir -p $(@D)
-	@clang-tidy --quiet --header-filter='^$$' $< -- $(STD) $(DEFS) 2>/dev/null && touch $@
+	@clang-tidy-22 --quiet --header-filter='^$$' $< -- $(TIDY_STD) $(DEFS) 2>/dev/null && touch $@
 
 # Tests with a mark (tests/support/marks.h) are left out. A sanitizer exits with 99, since
 # some tests expect its default, 1. The command line is tested also after a failure.
@@ -100,7 +102,7 @@ test-tsan: ## the thread sanitizer on studies, drills, charts and the progress l
 
 # ---- fuzzing ----------------------------------------------------------------
 FUZZ_S    ?= 60
-FUZZ_CC   := $(filter ccache,$(CC)) clang
+FUZZ_CC   := $(filter ccache,$(CC)) clang-22
 # For a brief run, -O0 pays: it compiles in a third of the time. Each level has its own objects.
 FUZZ_LEVEL ?= -O1
 FUZZ_DIR  := build/fuzz/level$(FUZZ_LEVEL)

@@ -52,9 +52,10 @@ test-rows: build/release/nines ## one row of a table adds a failure mode, a serv
 	@tests/contract/one_row.sh
 
 # A program that uses the engine as others would: its header, libsim.a, nothing else.
+# It is C17, because the public headers must not force C23 on such programs.
 $(B)/two_of_three: tests/library/two_of_three.c $(B)/libsim.a
 	@echo "LD $@"
-	@$(CC) $(STD) -Wall -I. $(LDFLAGS_ALL) -o $@ $^ $(SIM_LDLIBS)
+	@$(CC) $(STD) -std=c17 -Wall -I. $(LDFLAGS_ALL) -o $@ $^ $(SIM_LDLIBS)
 
 test-library: $(B)/two_of_three
 	@tests/library/check.sh $<

@@ -16,8 +16,8 @@
 static const char *const charts[] = {"summary",  "years",    "causes", "steps",
                                      "topology", "survival", "inputs", "failover",
                                      "quorum",   "outage",   "rates"};
-_Static_assert(sizeof(charts) / sizeof(*charts) + 1 < CLI_MOST_CHARTS,
-               "too many charts");
+static_assert(sizeof(charts) / sizeof(*charts) + 1 < CLI_MOST_CHARTS,
+              "too many charts");
 
 /* Signals are held back, so that no temporary directory remains. */
 static int draw_charts(struct sim_arena *arena, struct cli_report_answer *report,

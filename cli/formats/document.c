@@ -27,7 +27,9 @@ static void end_span(struct cli_document *doc)
     if (doc->span != NULL) {
         doc->span->text = sim_arena_strndup(&doc->arena, doc->buffer, doc->length);
     }
-    rewind(doc->more);
+    if (fseek(doc->more, 0, SEEK_SET) != 0) {
+        cli_allocated(NULL);
+    }
     doc->span = NULL;
 }
 

@@ -15,7 +15,6 @@
 #ifndef CLI_DOCUMENT_H
 #define CLI_DOCUMENT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

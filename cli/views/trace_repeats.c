@@ -7,6 +7,7 @@
 #include <math.h>
 
 #include "cli/views/trace_view.h"
+#include "sim/check.h"
 
 #define BINS      12
 #define BAR_CELLS 40
@@ -60,6 +61,7 @@ static void add_quantiles(struct cli_document *doc, const struct ha_repeats *r)
 static void add_bar(struct cli_document *doc, const char *label, uint32_t count,
                     uint32_t most)
 {
+    SIM_CHECK(count <= most);
     cli_row(doc, label, "");
     for (uint32_t c = 0; count > 0 && c < (count * BAR_CELLS + most - 1) / most; c++) {
         fputs("█", doc->more);

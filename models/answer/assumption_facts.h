@@ -3,8 +3,6 @@
 #ifndef HA_ASSUMPTION_FACTS_H
 #define HA_ASSUMPTION_FACTS_H
 
-#include <stdbool.h>
-
 #include "sim/result.h"
 
 struct ha_answer_row;

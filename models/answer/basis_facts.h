@@ -3,7 +3,6 @@
 #ifndef HA_BASIS_FACTS_H
 #define HA_BASIS_FACTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define HA_MOST_PLACES 9 /* zones or nodes in a picture of members */

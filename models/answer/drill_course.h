@@ -7,7 +7,6 @@
 #ifndef HA_DRILL_COURSE_H
 #define HA_DRILL_COURSE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum ha_health {

@@ -3,7 +3,6 @@
 #ifndef HA_LOAD_CHANGES_H
 #define HA_LOAD_CHANGES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The figures of a workload. CPU is in millicores, and memory in bytes. */

@@ -4,7 +4,6 @@
 #ifndef HA_NODE_RULINGS_H
 #define HA_NODE_RULINGS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* What a what-if asks. */

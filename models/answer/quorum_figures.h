@@ -3,7 +3,6 @@
 #ifndef HA_QUORUM_FIGURES_H
 #define HA_QUORUM_FIGURES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/result.h"

@@ -7,8 +7,6 @@
 #ifndef HA_REQUIREMENT_H
 #define HA_REQUIREMENT_H
 
-#include <stdbool.h>
-
 /* ---- failures ---- */
 
 /* The largest failure that a service tolerates. Each level includes the ones before it.

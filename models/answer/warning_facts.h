@@ -4,7 +4,6 @@
 #ifndef HA_WARNING_FACTS_H
 #define HA_WARNING_FACTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/result.h"

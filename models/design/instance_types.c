@@ -184,7 +184,7 @@ static bool look_up(const char *name, struct ha_instance_type *out)
  * last answer is kept, because all nodes of a pool ask for the same type. */
 bool ha_instance_type_find(const char *name, struct ha_instance_type *out)
 {
-    static _Thread_local struct ha_instance_type last;
+    static thread_local struct ha_instance_type last;
     const size_t prefix = strlen(AZURE_PREFIX);
     const size_t end =
         strncasecmp(name, AZURE_PREFIX, prefix) == 0 ? strcspn(name, "0123456789") : 0;

@@ -3,7 +3,6 @@
 #ifndef HA_INSTANCE_TYPES_H
 #define HA_INSTANCE_TYPES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/arena.h"

@@ -13,7 +13,6 @@
 #define HA_NOTES_H
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/arena.h"

@@ -6,8 +6,8 @@
 
 #include "sim/check.h"
 
-_Static_assert(HA_SHORTAGE_GPUS - HA_SHORTAGE_CPU == HA_SCHED_OF_DEVICES,
-               "the shortages begin with the scheduler's resources");
+static_assert(HA_SHORTAGE_GPUS - HA_SHORTAGE_CPU == HA_SCHED_OF_DEVICES,
+              "the shortages begin with the scheduler's resources");
 
 enum ha_shortage ha_resource_shortage(enum ha_sched_resource resource)
 {

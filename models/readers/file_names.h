@@ -3,8 +3,6 @@
 #ifndef HA_FILE_NAMES_H
 #define HA_FILE_NAMES_H
 
-#include <stdbool.h>
-
 #include "sim/arena.h"
 
 /* Is it standard input, or a pipe that the shell has named, such as /dev/fd/63? */

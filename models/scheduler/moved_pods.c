@@ -39,7 +39,7 @@ static int by_value(const void *left, const void *right)
 /* The lists of all classes, and of all without taints, come before the others. */
 static uint32_t list_of(uint32_t taint_class)
 {
-    _Static_assert(HA_SCHED_ANY_CLASS + 2 == 0 && HA_SCHED_UNTAINTED + 2 == 1, "wraps");
+    static_assert(HA_SCHED_ANY_CLASS + 2 == 0 && HA_SCHED_UNTAINTED + 2 == 1, "wraps");
     return taint_class + 2;
 }
 

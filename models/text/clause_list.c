@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/text/clause_list.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "models/text/phrases.h"

@@ -7,7 +7,6 @@
 #ifndef HA_CSV_READER_H
 #define HA_CSV_READER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "models/text/yaml.h"

@@ -3,8 +3,6 @@
 #ifndef HA_DATE_TEXT_H
 #define HA_DATE_TEXT_H
 
-#include <stdbool.h>
-
 #define HA_DAY_S 86400.0
 
 /* The order of three numbers such as 03/04/24. It does not matter for a date that

@@ -3,7 +3,6 @@
 #ifndef HA_INVISIBLE_H
 #define HA_INVISIBLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "sim/err.h"

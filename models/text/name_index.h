@@ -17,8 +17,6 @@
 #ifndef HA_NAME_INDEX_H
 #define HA_NAME_INDEX_H
 
-#include <stdbool.h>
-
 #include "models/text/intern.h"
 
 struct ha_index {

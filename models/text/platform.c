@@ -23,7 +23,7 @@ const char ha_descriptor_folder[] = "/dev/fd";
 
 const char *ha_program_path(void)
 {
-    static _Thread_local char path[PATH_MAX];
+    static thread_local char path[PATH_MAX];
     uint32_t size = sizeof(path);
 
     return _NSGetExecutablePath(path, &size) == 0 ? path : "";

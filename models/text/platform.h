@@ -7,6 +7,10 @@
 #ifndef HA_PLATFORM_H
 #define HA_PLATFORM_H
 
+#if defined(__GNUC__) && !defined(__clang__) && __GNUC__ < 16
+#error "nines needs GCC 16 or clang; try make CC=clang-22"
+#endif
+
 /* The assembly that the Makefile generates includes this file for three things: the
  * section for constant bytes, the section for constant pointers, and the symbol of a C
  * name. */

@@ -9,7 +9,6 @@
 #ifndef HA_SET_PATH_H
 #define HA_SET_PATH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "models/text/yaml.h"

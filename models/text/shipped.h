@@ -4,7 +4,6 @@
 #define HA_SHIPPED_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 struct ha_shipped {
     char s[PATH_MAX];

@@ -11,7 +11,6 @@
 #ifndef HA_SHOWN_VALUES_H
 #define HA_SHOWN_VALUES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

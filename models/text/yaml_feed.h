@@ -3,7 +3,6 @@
 #ifndef HA_YAML_FEED_H
 #define HA_YAML_FEED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -6,7 +6,6 @@
 #ifndef HA_SHARD_H
 #define HA_SHARD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Shard `index` of `count`, from 0. A count of 0 stands for all variants. */

@@ -7,7 +7,6 @@
 #define HA_STORE_FILE_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "sim/err.h"
 

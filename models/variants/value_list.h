@@ -4,7 +4,6 @@
 #ifndef HA_VALUE_LIST_H
 #define HA_VALUE_LIST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/arena.h"

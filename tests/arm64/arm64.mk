@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Part of the Makefile: the program for arm64, built with Debian's cross compiler in
-# build/arm64/ and run by qemu-user. Some tests only: make test-arm64 ARM64_TESTS='yaml*/*'
+# Part of the Makefile: the program for arm64, built with clang in build/arm64/,
+# and run by qemu-user. Some tests only: make test-arm64 ARM64_TESTS='yaml*/*'
 
 .PHONY: test-arm64 arm64-unit arm64-demo
 
-DEB_ARM64   := gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user jq
+DEB_ARM64   := clang-22 binutils-aarch64-linux-gnu qemu-user jq
 SYSROOT     := $(CURDIR)/build/arm64/sysroot
 ARM64_TESTS ?= */*
-ARM64_MAKE   = $(MAKE) --no-print-directory VARIANT=arm64 CC=aarch64-linux-gnu-gcc
+ARM64_MAKE   = $(MAKE) --no-print-directory VARIANT=arm64 CC='clang-22 --target=aarch64-linux-gnu'
 
 $(SYSROOT).done: tests/arm64/sysroot.sh
-	@tests/arm64/sysroot.sh $(SYSROOT) $(filter %-dev,$(DEB_BUILD)) libcriterion-dev
+	@tests/arm64/sysroot.sh $(SYSROOT) $(filter %-dev,$(DEB_BUILD)) libcriterion-dev libgcc-12-dev
 	@touch $@
 
 test-arm64: ## cross-compile for arm64; unit tests and the demo's comparison under qemu

@@ -20,8 +20,8 @@ static atomic_ullong n_events[N_PHASES];
 
 /* The linker prescribes the names of the symbols. */
 #define WRAP(name)                                                                     \
-    extern __typeof__(name) real_##name __asm__("__real_" #name);                      \
-    extern __typeof__(name) counted_##name __asm__("__wrap_" #name)
+    extern typeof(name) real_##name __asm__("__real_" #name);                          \
+    extern typeof(name) counted_##name __asm__("__wrap_" #name)
 
 WRAP(sim_study_run);
 WRAP(sim_paired_compare);

@@ -12,7 +12,7 @@ objects=${1:-build/release}
 rules=${2:-placement}
 work=build/mutation/$rules
 cc=${CC:-gcc}
-flags=(-std=c17 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE -O1 -ffp-contract=off
+flags=(-std=c23 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE -O1 -ffp-contract=off
     -DHAVE_INLINE -pthread -I.)
 if [ "$rules" = stopping ]; then
     folder=sim

@@ -65,6 +65,8 @@ mount -t proc proc "$root/proc"
 cp /etc/hosts "$root/etc/"
 apt-config dump | sed -n -E '/^Acquire::(Check-|https?::Proxy)/Ip' \
     >"$root/etc/apt/apt.conf.d/99host"
+# An installed Debian also has the security updates, and clang-22 is among them.
+echo "deb ${mirror%/}-security bookworm-security main" >>"$root/etc/apt/sources.list"
 inside useradd --create-home tester
 quietly inside apt-get update
 

@@ -28,8 +28,8 @@
 #define LONGEST_EVENTS 20e6 /* while it is unreliable or vague */
 
 /* The linker prescribes the names of the symbols. */
-extern __typeof__(ha_advise) real_advise __asm__("__real_ha_advise");
-extern __typeof__(ha_advise) advise_and_list __asm__("__wrap_ha_advise");
+extern typeof(ha_advise) real_advise __asm__("__real_ha_advise");
+extern typeof(ha_advise) advise_and_list __asm__("__wrap_ha_advise");
 
 struct listing {
     struct sim_arena *arena;

@@ -17,8 +17,8 @@
 #define LONG_EVENTS    6000000
 
 /* The linker prescribes the names of the symbols. */
-extern __typeof__(ha_advise) real_advise __asm__("__real_ha_advise");
-extern __typeof__(ha_advise) advise_and_study __asm__("__wrap_ha_advise");
+extern typeof(ha_advise) real_advise __asm__("__real_ha_advise");
+extern typeof(ha_advise) advise_and_study __asm__("__wrap_ha_advise");
 
 static void study_row(const struct ha_advice_row *row)
 {

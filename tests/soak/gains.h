@@ -3,7 +3,6 @@
 #ifndef TESTS_SOAK_GAINS_H
 #define TESTS_SOAK_GAINS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Uses at most 64 seeds. */

@@ -3,7 +3,6 @@
 #ifndef TESTS_SOAK_QUORUMS_H
 #define TESTS_SOAK_QUORUMS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Prints a section of the validation, and returns true if it passes. */

@@ -3,7 +3,6 @@
 #ifndef TESTS_SOAK_STEADY_H
 #define TESTS_SOAK_STEADY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Prints the section on unlucky seeds. True when it passes. */

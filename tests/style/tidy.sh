@@ -10,7 +10,7 @@ set -uo pipefail
 export cache=${XDG_CACHE_HOME:-${HOME:-build}/.cache}/nines/tidy
 mkdir -p "$cache" 2>/dev/null
 setup=$({
-    clang-tidy --version | grep -v 'Host CPU'
+    clang-tidy-22 --version | grep -v 'Host CPU'
     echo "$TIDY_FLAGS"
     cat "$0"
     find . -path ./build -prune -o -name .clang-tidy -print -exec cat {} \;
@@ -24,13 +24,13 @@ tidy_file() {
     local flags key
 
     read -ra flags <<<"-x c $TIDY_FLAGS"
-    key=$({ echo "$setup" && clang -E -frewrite-includes "${flags[@]}" "$1" 2>/dev/null; } |
+    key=$({ echo "$setup" && clang-22 -E -frewrite-includes "${flags[@]}" "$1" 2>/dev/null; } |
         sha256sum) || key=
     key=${key%% *}
     if [ -f "$cache/$key" ]; then
         return 0
     fi
-    clang-tidy --quiet --header-filter='^$' "$1" -- "${flags[@]}" || return 1
+    clang-tidy-22 --quiet --header-filter='^$' "$1" -- "${flags[@]}" || return 1
     if [ -n "$key" ] && [ -w "$cache" ]; then
         : >"$cache/$key"
     fi

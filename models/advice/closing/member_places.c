@@ -28,6 +28,17 @@ void ha_places_crowd(struct ha_member_places *places, uint32_t n_may_lose,
     }
 }
 
+/* Returns n if the name is not among them. */
+static uint32_t index_of(const char *name, const char *const *names, uint32_t n)
+{
+    uint32_t i = 0;
+
+    while (i < n && strcmp(names[i], name) != 0) {
+        i++;
+    }
+    return i;
+}
+
 /* The drills place the pods by their rules. So they have nothing to show of a risk that
  * comes from where the pods run today, or of a further region. Nor do the members show
  * a risk that comes from other pods, such as API servers that share a zone. */
@@ -55,11 +66,8 @@ struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by
             ++n_placed > quorum.n_members) {
             continue;
         }
-        uint32_t i = is_by_node ? 0 : pod->zone;
+        const uint32_t i = is_by_node ? index_of(pod->node, node, places.n) : pod->zone;
 
-        while (is_by_node && i < places.n && strcmp(node[i], pod->node) != 0) {
-            i++;
-        }
         places.n += i == places.n;
         node[i] = pod->node;
         places.n_members[i]++;

@@ -13,9 +13,9 @@
 #include "models/drills/outside_losses.h"
 #include "models/lint/finding_words.h"
 
-_Static_assert((int)HA_LOSS_OF_NODE == HA_SURVIVES_NODE &&
-                   (int)HA_LOSS_OF_ZONE == HA_SURVIVES_ZONE,
-               "a rule's loss is compared with the one that is asked for");
+static_assert((int)HA_LOSS_OF_NODE == HA_SURVIVES_NODE &&
+                  (int)HA_LOSS_OF_ZONE == HA_SURVIVES_ZONE,
+              "a rule's loss is compared with the one that is asked for");
 
 struct suspect {
     const struct ha_lint_finding *finding;

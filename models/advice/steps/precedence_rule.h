@@ -3,8 +3,6 @@
 #ifndef HA_PRECEDENCE_RULE_H
 #define HA_PRECEDENCE_RULE_H
 
-#include <stdbool.h>
-
 /* What is known about one step. struct ha_step explains `is_needed` and `is_key`. */
 struct ha_precedence_evidence {
     const char *rule;   /* The id of the lint rule that the step fixes, or NULL. */

@@ -4,7 +4,6 @@
 #ifndef HA_CAPACITY_CHOICE_H
 #define HA_CAPACITY_CHOICE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "models/answer/node_rulings.h"

@@ -3,8 +3,6 @@
 #ifndef HA_CAPACITY_VERDICT_H
 #define HA_CAPACITY_VERDICT_H
 
-#include <stdbool.h>
-
 #include "models/answer/node_rulings.h"
 
 /* What the searches and the choice have found. */

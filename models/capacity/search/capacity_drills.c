@@ -20,9 +20,9 @@
 #include "models/fleet/fleet_load.h"
 #include "models/drills/outside_losses.h"
 
-_Static_assert((int)HA_LOSS_OF_NODE == HA_RESERVE_NODE &&
-                   (int)HA_LOSS_OF_ZONE == HA_RESERVE_ZONE,
-               "a rule's loss is compared with a reserve");
+static_assert((int)HA_LOSS_OF_NODE == HA_RESERVE_NODE &&
+                  (int)HA_LOSS_OF_ZONE == HA_RESERVE_ZONE,
+              "a rule's loss is compared with a reserve");
 
 /* ---- drills ---- */
 

@@ -6,7 +6,7 @@
 #include "models/answer/drill_course.h"
 #include "models/drills/play/drill.h"
 
-_Static_assert(HA_MOST_MOMENTS > 2 * HA_MOST_STEPS, "each step has two moments");
+static_assert(HA_MOST_MOMENTS > 2 * HA_MOST_STEPS, "each step has two moments");
 
 struct ha_course_request {
     uint32_t service; /* The index of the judged service. */

@@ -12,6 +12,7 @@
 #include "models/text/set_path.h"
 #include "models/text/source_line.h"
 #include "models/text/yaml_edit.h"
+#include "sim/check.h"
 
 bool ha_lint_is_patched(const struct ha_lint_finding *f)
 {
@@ -52,6 +53,7 @@ static int open_text(struct ha_fixed_texts *t, const struct ha_fix_target *targe
     if (rc != 0 || t->text[i].before != NULL) {
         return rc;
     }
+    SIM_CHECK(i < t->n);
     rc = ha_source_read(t->path[i], &t->text[i].before, &length, err);
     if (rc == 0) {
         rc = ha_docs_parse(t->arena, t->path[i], t->text[i].before, length, &t->old[i],

@@ -6,7 +6,6 @@
  */
 #include "models/readers/chart/chart_version.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

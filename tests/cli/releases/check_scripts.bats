@@ -76,16 +76,16 @@ suite() {
 
 # Enters a project whose one finding a comment hides. The real clang-tidy logs its calls.
 project() {
-    command -v clang clang-tidy | grep -c . | grep -qx 2 || skip "make deps-check installs clang-tidy"
+    command -v clang-22 clang-tidy-22 | grep -c . | grep -qx 2 || skip "make deps-check installs clang-tidy"
     mkdir bin clone
-    cat >bin/clang-tidy <<SCRIPT
+    cat >bin/clang-tidy-22 <<SCRIPT
 #!/bin/sh
 if [ "\$1" = --version ]; then echo "\$VERSION"; exit; fi
 echo call >>"$PWD/calls"
-exec "$(command -v clang-tidy)" "\$@"
+exec "$(command -v clang-tidy-22)" "\$@"
 SCRIPT
-    chmod +x bin/clang-tidy
-    export PATH=$PWD/bin:$PATH XDG_CACHE_HOME=$PWD/cache TIDY_FLAGS=-I. VERSION=14
+    chmod +x bin/clang-tidy-22
+    export PATH=$PWD/bin:$PATH XDG_CACHE_HOME=$PWD/cache TIDY_FLAGS=-I. VERSION=22
     cd clone || return
     echo "{Checks: '-*,bugprone-macro-parentheses', WarningsAsErrors: '*'}" >.clang-tidy
     echo 'int f(void);' >a.h
@@ -107,7 +107,7 @@ passes_after() {
     echo 'int g(void);' >>a.h
     passes_after 2
     TIDY_FLAGS='-I. -DOTHER' passes_after 3
-    VERSION=15 passes_after 4
+    VERSION=23 passes_after 4
     sed -i 's/macro-parentheses/*/' .clang-tidy
     passes_after 5
 }

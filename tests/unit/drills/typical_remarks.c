@@ -46,6 +46,7 @@ Test(typical_remarks, only_a_track_that_reads_otherwise_has_one)
     sim_arena_init(&arena);
     for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
         const struct ha_typical_request request = {
+            .kind = HA_LOSE_NODE,
             .drills = {.service = JUDGED},
             .cell = {.n = 1, .n_down = cases[i].cell_s > 0, .down_s = cases[i].cell_s},
             .outcomes = &outcomes};

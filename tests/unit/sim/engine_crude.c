@@ -425,7 +425,7 @@ Test(engine_crude, a_busy_model_gets_shorter_histories_to_stay_within_its_grant)
 
     struct sim_result r = run(&study);
 
-    cr_assert_leq(r.n_events, 6e5);
+    cr_assert_leq(r.n_events, 600000);
     cr_assert(covers(r.service[0].unavailability, 0.1));
     sim_result_release(&r);
 }

@@ -8,6 +8,7 @@
 
 #include "models/text/yaml_embedded.h"
 #include "models/text/yaml_helm.h"
+#include "sim/check.h"
 
 static struct sim_arena arena;
 
@@ -38,11 +39,12 @@ static const char *text_at(const char *yaml, const char *path)
 static const struct ha_yaml *read_file(const char *text)
 {
     char path[] = "/tmp/nines-test-XXXXXX";
-    FILE *file = fdopen(mkstemp(path), "w");
+    const int fd = mkstemp(path);
     struct ha_docs docs;
 
-    fputs(text, file);
-    fclose(file);
+    SIM_CHECK(fd >= 0);
+    cr_assert_geq(dprintf(fd, "%s", text), 0);
+    close(fd);
     cr_assert_eq(ha_docs_read(&arena, path, &docs, NULL), 0);
     unlink(path);
     return docs.doc[0];
