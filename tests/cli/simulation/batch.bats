@@ -150,7 +150,7 @@ PY
 }
 
 @test "tasks that share a store on NFS are warned" {
-    cc -shared -fPIC -x c -o nfs.so - <<'END'
+    "$("$root/configs/package/compiler.sh")" -shared -fPIC -x c -o nfs.so - <<'END'
 #include <sys/vfs.h>
 int statfs(const char *path, struct statfs *system) { system->f_type = 0x6969; return 0; }
 END
