@@ -1,4 +1,4 @@
-# Runs .ci/run on each change, and the demo on macOS. For a tag such as v0.18.0, it then attaches
+# Runs .ci/run on each change, and the demo on macOS. For a tag such as v0.19.0, it then attaches
 # the archives of `make dist` to a release. actionlint accepts this file; it has not yet run on GitHub.
 # The image debian:12 lacks GCC 16, so its jobs build with clang 22.
 name: ci

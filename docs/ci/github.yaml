@@ -12,9 +12,9 @@ jobs:
       DESIGN: manifests # a file or a folder
       HOST: host.yaml
       RENDER: "" # a chart: helm template -f chart/values-prod.yaml; an overlay: kubectl kustomize
-      NINES_VERSION: 0.18.0
+      NINES_VERSION: 0.19.0
       # Write these here: a pull request from a fork gets no variables of the repository.
-      NINES_URL: "" # the address of your copy of nines-0.18.0-linux-x86_64.tar.gz
+      NINES_URL: "" # the address of your copy of nines-0.19.0-linux-x86_64.tar.gz
       NINES_SHA256: "" # its checksum
     steps:
       - uses: actions/checkout@v4

@@ -19,8 +19,8 @@ nines:
     DESIGN: manifests # a file or a folder
     HOST: host.yaml
     RENDER: "" # a chart: helm template -f chart/values-prod.yaml; an overlay: kubectl kustomize
-    NINES_VERSION: 0.18.0
-    NINES_URL: "" # the address of your copy of nines-0.18.0-linux-x86_64.tar.gz
+    NINES_VERSION: 0.19.0
+    NINES_URL: "" # the address of your copy of nines-0.19.0-linux-x86_64.tar.gz
     NINES_SHA256: "" # its checksum
   before_script:
     - tools=$(mktemp -d)

@@ -4,6 +4,6 @@
 #ifndef CLI_VERSION_H
 #define CLI_VERSION_H
 
-#define HA_VERSION "0.18.0"
+#define HA_VERSION "0.19.0"
 
 #endif

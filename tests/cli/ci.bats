@@ -9,13 +9,13 @@ load application_helpers
 
 setup() {
     root=$PWD work=$BATS_TEST_TMPDIR/work
-    mkdir -p "$work/manifests" "$BATS_TEST_TMPDIR/nines-0.18.0/bin"
-    cat >"$BATS_TEST_TMPDIR/nines-0.18.0/bin/nines" <<EOF
+    mkdir -p "$work/manifests" "$BATS_TEST_TMPDIR/nines-0.19.0/bin"
+    cat >"$BATS_TEST_TMPDIR/nines-0.19.0/bin/nines" <<EOF
 #!/bin/bash
 exec "$(realpath "$NINES")" "\$@" --years 20 --method crude -j 1
 EOF
-    chmod +x "$BATS_TEST_TMPDIR/nines-0.18.0/bin/nines"
-    tar -czf "$BATS_TEST_TMPDIR/archive.tar.gz" -C "$BATS_TEST_TMPDIR" nines-0.18.0
+    chmod +x "$BATS_TEST_TMPDIR/nines-0.19.0/bin/nines"
+    tar -czf "$BATS_TEST_TMPDIR/archive.tar.gz" -C "$BATS_TEST_TMPDIR" nines-0.19.0
     NINES_SHA256=$(sha256sum <"$BATS_TEST_TMPDIR/archive.tar.gz" | cut -d ' ' -f 1)
     export NINES_SHA256 NINES_URL=file://$BATS_TEST_TMPDIR/archive.tar.gz
     export HOME=$BATS_TEST_TMPDIR TMPDIR=$BATS_TEST_TMPDIR
