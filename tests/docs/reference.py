@@ -12,6 +12,7 @@ import pathlib
 import re
 import subprocess
 import sys
+import textwrap
 from typing import Any, Iterable, Sequence
 
 import yaml
@@ -19,12 +20,16 @@ import yaml
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 STRING = r'"(?:[^"\\]|\\.)*"'
 TYPES = {
-    "TEXT": "text", "BOOL": "true, false", "TIME": "time", "PRICE": "price",
+    "TEXT": "text", "BOOL": "boolean", "TIME": "time", "PRICE": "price",
     "WORDS": "list of names", "TEXTS": "map of texts", "AMOUNTS": "map of quantities",
     "ZONES": "list of names, or map",
     "USAGE": "share, or map", "ITEMS": "list", "GROUP": "map", "TREE": "map",
 }
 FAILURES = "models/infra/failures"
+USUAL_EXIT_CODE = r"1 could not finish|2 invalid usage or (design|input)|130 interrupted"
+# The rows of coverage.def that behaviour.md or failure-modes.md describes more fully.
+COVERED_ELSEWHERE = {"R4", "R8", "R10", "R11", "R12", "R14", "R15", "R16",
+                     "E1", "E8", "E9", "E10", "E11", "E12"}
 
 
 def rows(path: str, macro: str) -> list[list[str]]:
@@ -85,14 +90,33 @@ def shared_flags(helps: Iterable[Sequence[str]]) -> dict[str, str]:
     return shared
 
 
+def own_part(flag: str, shared: Iterable[str]) -> str:
+    """A flag that differs from the shared one only in its choices shows only those."""
+    line, _, choices = flag.partition("\n")
+    if choices and any(other.startswith(f"{line}\n") for other in shared):
+        return line[:len(choices) - len(choices.lstrip())] + choices.lstrip()
+    return flag
+
+
+def without_usual_exit_codes(text: str) -> str:
+    def shortened(found: re.Match[str]) -> str:
+        own = [case for case in " ".join(found[1].split()).split("; ")
+               if not re.fullmatch(USUAL_EXIT_CODE, case)]
+        if len(own) == 1:  # only success
+            return ""
+        return textwrap.fill(f"Exit codes: {'; '.join(own)}.", 88) + "\n"
+
+    return re.sub(r"Exit codes: ([^.]*)\.\s*", shortened, text).strip()
+
+
 def command(name: str, parts: Sequence[str], shared: dict[str, str]) -> list[str]:
     own = []
     for title, *flags in map(split_flags, parts):
-        rest = [flag for flag in flags if flag not in shared]
+        rest = [own_part(flag, shared) for flag in flags if flag not in shared]
         is_prose = not flags and not title.startswith("Examples")
         if rest or is_prose or title.startswith("Usage"):
             own.append("\n".join([title, *rest]))
-    return [f"## {name}", block("\n\n".join(own))]
+    return [f"## {name}", block(without_usual_exit_codes("\n\n".join(own)))]
 
 
 def commands() -> list[str]:
@@ -104,7 +128,8 @@ def commands() -> list[str]:
                                   key=lambda title: title == "Advanced")]
     page = ["# Commands",
             "`nines help COMMAND` and `man nines` print these texts, with examples. Flags "
-            "and arguments may be in any order, and `--` ends the flags.",
+            "and arguments may be in any order, and `--` ends the flags. This page "
+            "omits the [exit codes](output.md#exit-codes) that all commands share.",
             f"The commands are {', '.join(f'[{name}](#{name})' for name in helps)}.",
             "## Shared flags",
             "These flags mean the same in several commands. The help of each command "
@@ -124,28 +149,27 @@ def failure_modes() -> list[str]:
     modes = rows(f"{FAILURES}/failures.def", "HA_FM")
     page = ["# Failure modes",
             "Each is a root cause in answers, and can be ordered in a [drill](drills.md). "
-            "The table names its entries in the [catalogue](../failure-data.md), and "
-            '`nines explain "zone outage"` adds their values, ranges and sources. Unless the '
-            "table says otherwise, the time between failures is exponential, and their "
-            "duration is lognormal.",
-            table(["cause", "rate", "unit", "duration"],
-                  [(f"[{title}](#{title.lower().replace(' ', '-')})",
-                    keys[rate], units[rate], keys.get(duration, "until recovered"))
-                   for _, _, title, _, _, _, rate, duration, *_ in modes])]
-    for name, _, title, *_ in modes:
+            "Its entries in the [catalogue](../failure-data.md) give its rate and its duration, "
+            'and `nines explain "zone outage"` adds their values, ranges and sources. Unless '
+            "noted, the time between failures is exponential, and their duration is lognormal. "
+            "A failure without a duration lasts until the system has recovered."]
+    for name, _, title, _, _, _, rate, duration, *_ in modes:
         if name not in texts:
             sys.exit(f"{FAILURES}/failure_texts.def needs a row for {name}")
         happens, left_out, sources = texts[name]
         page += [f"## {title[0].upper()}{title[1:]}", *happens.split("\n")]
-        page += [f"**{label}:** {text}" for label, text
-                 in (("Not modelled", left_out), ("Sources", sources)) if text]
+        own = f"{keys[rate]} per {units[rate].removeprefix('1/')}"
+        own += f", {keys[duration]}" if duration in keys else ""
+        page += [f"**{label}:** {text}" for label, text in
+                 (("Entries", own), ("Not modelled", left_out), ("Sources", sources)) if text]
     return page
 
 
 def fields(keys: Iterable[Sequence[str]]) -> str:
-    return table(["key", "value", "default", "meaning"],
-                 [(code(key), choices.replace("|", ", ").replace("..", " to ") or TYPES[kind],
-                   code(default), meaning) for key, kind, choices, default, meaning in keys])
+    return table(["key", "value", "meaning"],
+                 [(code(key), (choices.replace("|", ", ").replace("..", " to ") or TYPES[kind])
+                   + f"; default {code(default)}" * bool(default), meaning)
+                  for key, kind, choices, default, meaning in keys])
 
 
 def outer_keys(keys: Iterable[str]) -> str:
@@ -194,51 +218,58 @@ def rules() -> list[str]:
               [(code(name), severity.lower(), title) for _, name, severity, _, title, *_
                in rows("models/lint/rules/rules.def", "HA_LINT")]),
         "## Rules that the model follows",
+        "These add to the [simulated behaviour](behaviour.md) and the "
+        "[failure modes](failure-modes.md).",
         table(["subject", "what is simulated"],
-              [(title, " Not modelled: ".join(texts)) for _, _, title, *texts
-               in rows("models/vcluster/coverage.def", "HA_(?:COVERAGE|WITH_GAP)")]),
+              [(title, " Not modelled: ".join(texts)) for key, _, title, *texts
+               in rows("models/vcluster/coverage.def", "HA_(?:COVERAGE|WITH_GAP)")
+               if key not in COVERED_ELSEWHERE]),
     ]
 
 
-def bearings() -> dict[str, tuple[str, str]]:
-    """The state that each bearing gives an entry, and its reason."""
-    questions = {"HA_ON_ALL": "every requirement", "HA_ON_AVAILABILITY": "`--survive`, `--slo`",
+def reasons(used: set[str]) -> list[str]:
+    """The bearings that the tables use, under the state that each gives an entry."""
+    questions = {"HA_ON_ALL": "every requirement", "HA_ON_AVAILABILITY": "`--survive` and `--slo`",
                  "HA_ON_DRAIN": "`--survive drain`", "HA_ON_DOWNTIME": "`--slo`",
                  "HA_ON_CAPACITY": "`fleet`"}
+    groups = collections.defaultdict(list)
+    for name, bits, words in rows("models/account/bearings.def", "HA_BEARING"):
+        asked = " and ".join(question for bit, question in questions.items() if bit in bits)
+        state = (f"is unread for {asked}" if asked
+                 else "acts" if "HA_IS_READ" in bits else "is harmless")
+        if name in used:
+            groups[state].append(f"- *{name}*: {words}")
+    return [f"An entry {state} if it:\n\n" + "\n".join(lines) for state, lines in groups.items()]
 
-    def state(bits: str) -> str:
-        asked = ", ".join(words for bit, words in questions.items() if bit in bits)
-        return f"unread for {asked}" if asked else "acts" if "HA_IS_READ" in bits else "harmless"
 
-    return {name: (state(bits), words) for name, bits, words
-            in rows("models/account/bearings.def", "HA_BEARING")}
+def listed(words: str) -> str:
+    """The fields of a cell of field_tables.def, grouped by their reasons."""
+    groups = collections.defaultdict(list)
+    for word in words.split():
+        field, _, reason = word.partition("@")
+        field = re.sub(r"`(.*):(.*)`", r"`\1` (as \2)", code(field))
+        groups[reason].append(re.sub(r"`(.*)=(.*)`", r"`\1` unless `\2`", field))
+    return "; ".join(f"*{reason}*: " * bool(reason) + ", ".join(groups[reason])
+                     for reason in sorted(groups))
 
 
 def field_tables() -> list[str]:
-    def word_of(word: str) -> str:
-        word, _, reason = word.partition("@")
-        return re.sub(r"`(.*)=(.*)`", r"`\1` unless `\2`", re.sub(
-            r"`(.*):(.*)`", r"`\1` (as \2)", code(word))) + f" ({reason})" * bool(reason)
-
-    def listed(words: str) -> str:
-        return ", ".join(map(word_of, words.split()))
-
     def names(words: str) -> str:
         return ", ".join(map(code, words.split("|")))
 
     fields = str(next(ROOT.glob("models/**/field_tables.def")))
-    kinds = str(next(ROOT.glob("models/**/object_kinds.def")))
+    tables = rows(fields, "HA_FIELDS")
+    kinds = rows(str(next(ROOT.glob("models/**/object_kinds.def"))), "HA_KINDS")
+    used = {*re.findall(r"@(\w+)", str(tables)), *(word for row in kinds for word in row[1:])}
     return [
         "# Objects and fields",
         "These tables decide what [the account](../inputs.md#what-nines-does-not-read) says "
-        "about each object and field. The words in brackets, and those in the table of "
-        "objects, are [reasons](#reasons).",
+        "about each object and field. The words in italics are [reasons](#reasons).",
         "## Fields",
         "A field that its table lacks is unread, unless it is empty. A table with the name of "
         "a kind describes its `spec`. `*` stands for all other keys.",
         table(["table", "acts", "cannot change availability", "not simulated"],
-              [(name.replace("|", ", "), *map(listed, columns)) for name, *columns
-               in rows(fields, "HA_FIELDS")]),
+              [(name.replace("|", ", "), *map(listed, columns)) for name, *columns in tables]),
         f"Below these keys, any other key is harmless: {names(rows(fields, 'HA_OPEN')[0][0])}.",
         "## Objects",
         "A row also stands for the fields of its objects that no table above decides. Any "
@@ -248,10 +279,9 @@ def field_tables() -> list[str]:
         "comes with the design's own workloads.",
         table(["kinds", "in an application", "beside a control plane in pods",
                "beside one on its own machines"],
-              [(names(row[0]), *row[1:]) for row in rows(kinds, "HA_KINDS")]),
+              [(names(row[0]), *(f"*{word}*" for word in row[1:])) for row in kinds]),
         "## Reasons",
-        table(["reason", "state", "the entry"],
-              [(name, *row) for name, row in bearings().items()]),
+        *reasons(used),
     ]
 
 
