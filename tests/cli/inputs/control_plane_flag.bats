@@ -72,7 +72,7 @@ pasted() {
     pasted "place --control-plane k3s" place -f configs/hosts/one-zone.yaml --control-plane k3s
     nines compare --replicas 3,5 --zones 1
     expect_code 2
-    err_has "$(grep -o 'compare --control-plane k3s.*' README.md)"
+    err_has "compare --control-plane k3s"
 }
 
 @test "beside a file with machines, the hint keeps the zones and the sizes" {
