@@ -24,7 +24,8 @@ static const struct cli_usage usage = {
     .about =
         "Writes a file that describes a cluster, from its objects or from the file of "
         "eksctl,\n"
-        "talhelper, k0sctl, kubespray or Cluster API. Comments mark each assumption.\n"
+        "talhelper, k0sctl, kubespray, kOps, Cluster API or Terraform.\n"
+        "Comments mark each assumption.\n"
         "Without FILE, --nodes or --control-plane it reads standard input.",
     .examples =
         "  kubectl get nodes,pods,sc,pdb -A -o yaml | nines import > host.yaml\n"

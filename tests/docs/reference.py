@@ -20,16 +20,16 @@ import yaml
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 STRING = r'"(?:[^"\\]|\\.)*"'
 TYPES = {
-    "TEXT": "text", "BOOL": "boolean", "TIME": "time", "PRICE": "price",
+    "TEXT": "", "BOOL": "boolean", "TIME": "time", "PRICE": "price",
     "WORDS": "list of names", "TEXTS": "map of texts", "AMOUNTS": "map of quantities",
     "ZONES": "list of names, or map",
-    "USAGE": "share, or map", "ITEMS": "list", "GROUP": "map", "TREE": "map",
+    "USAGE": "share, or map", "ITEMS": "", "GROUP": "", "TREE": "map",
 }
 FAILURES = "models/infra/failures"
 USUAL_EXIT_CODE = r"1 could not finish|2 invalid usage or (design|input)|130 interrupted"
 # The rows of coverage.def that behaviour.md or failure-modes.md describes more fully.
 COVERED_ELSEWHERE = {"R4", "R8", "R10", "R11", "R12", "R14", "R15", "R16",
-                     "E1", "E8", "E9", "E10", "E11", "E12"}
+                     "E1", "E4", "E5", "E6", "E8", "E9", "E10", "E11", "E12"}
 
 
 def rows(path: str, macro: str) -> list[list[str]]:
@@ -110,13 +110,14 @@ def without_usual_exit_codes(text: str) -> str:
 
 
 def command(name: str, parts: Sequence[str], shared: dict[str, str]) -> list[str]:
-    own = []
+    """Its help without examples, and with its own flags in one list below the usage."""
+    prose, own = [], []
     for title, *flags in map(split_flags, parts):
-        rest = [own_part(flag, shared) for flag in flags if flag not in shared]
-        is_prose = not flags and not title.startswith("Examples")
-        if rest or is_prose or title.startswith("Usage"):
-            own.append("\n".join([title, *rest]))
-    return [f"## {name}", block(without_usual_exit_codes("\n\n".join(own)))]
+        own += [own_part(flag, shared) for flag in flags if flag not in shared]
+        if title.startswith("Usage") or not (flags or title.startswith("Examples")):
+            prose.append(title.removeprefix("Usage\n"))
+    text = "\n\n".join(filter(None, [*prose[:2], "\n".join(own), *prose[2:]]))
+    return [f"## {name}", block(without_usual_exit_codes(text))]
 
 
 def commands() -> list[str]:
@@ -142,7 +143,6 @@ def commands() -> list[str]:
 
 def failure_modes() -> list[str]:
     entries = rows("models/design/params.def", "HA_PARAM")
-    units = {name: unit for name, _, unit, *_ in entries}
     keys = {name: code(key) + f" ({shape})" * (shape not in ("exponential", "lognormal"))
             for name, key, _, shape, _ in entries}
     texts = {row[0]: row[1:] for row in rows(f"{FAILURES}/failure_texts.def", "HA_FM_TEXT")}
@@ -150,26 +150,30 @@ def failure_modes() -> list[str]:
     page = ["# Failure modes",
             "Each is a root cause in answers, and can be ordered in a [drill](drills.md). "
             "Its entries in the [catalogue](../failure-data.md) give its rate and its duration, "
-            'and `nines explain "zone outage"` adds their values, ranges and sources. Unless '
+            'and `nines explain "zone outage"` adds their values, units and sources. Unless '
             "noted, the time between failures is exponential, and their duration is lognormal. "
             "A failure without a duration lasts until the system has recovered."]
     for name, _, title, _, _, _, rate, duration, *_ in modes:
         if name not in texts:
             sys.exit(f"{FAILURES}/failure_texts.def needs a row for {name}")
-        happens, left_out, sources = texts[name]
+        happens, left_out, _ = texts[name]
+        own = ", ".join(keys[entry] for entry in (rate, duration) if entry in keys)
         page += [f"## {title[0].upper()}{title[1:]}", *happens.split("\n")]
-        own = f"{keys[rate]} per {units[rate].removeprefix('1/')}"
-        own += f", {keys[duration]}" if duration in keys else ""
-        page += [f"**{label}:** {text}" for label, text in
-                 (("Entries", own), ("Not modelled", left_out), ("Sources", sources)) if text]
+        page += [f"**{label}:** {text}" for label, text
+                 in (("Entries", own), ("Not modelled", left_out)) if text]
     return page
 
 
+def form_of(kind: str, choices: str, default: str) -> str:
+    """What a key takes, unless that is text or further keys, and its default."""
+    value = choices.replace("|", ", ").replace("..", " to ") or TYPES[kind]
+    form = "; ".join(filter(None, [value, f"default {code(default)}" * bool(default)]))
+    return f" ({form})" if form else ""
+
+
 def fields(keys: Iterable[Sequence[str]]) -> str:
-    return table(["key", "value", "meaning"],
-                 [(code(key), (choices.replace("|", ", ").replace("..", " to ") or TYPES[kind])
-                   + f"; default {code(default)}" * bool(default), meaning)
-                  for key, kind, choices, default, meaning in keys])
+    return table(["key", "meaning"], [(code(key) + form_of(*form), meaning)
+                                      for key, *form, meaning in keys])
 
 
 def outer_keys(keys: Iterable[str]) -> str:
@@ -201,7 +205,8 @@ def keys_page() -> list[str]:
         "and the short names for `--vary` under "
         "[sweep](commands.md#sweep).",
         "Times are written `90s`, `1h30m`, `30d` or `5y`; rates `2/y` or `1/5y`; prices "
-        "`0.192/h` or `140/month`. Without a default, the provider or the Kubernetes "
+        "`0.192/h` or `140/month`. A key without a type takes text, or the keys below it; "
+        "`[]` marks a list. Without a default, the provider or the Kubernetes "
         "version decides.",
         *host_and_control_plane(),
         "## Catalogue",
@@ -210,13 +215,18 @@ def keys_page() -> list[str]:
     ]
 
 
+def findings() -> list[str]:
+    groups = collections.defaultdict(list)
+    for _, name, severity, _, title, *_ in rows("models/lint/rules/rules.def", "HA_LINT"):
+        groups[f"### {severity.capitalize()}s"].append(f"- {code(name)}: {title}")
+    return [f"{heading}\n\n" + "\n".join(lines) for heading, lines in groups.items()]
+
+
 def rules() -> list[str]:
     return [
         "# Rules",
         "## Mistakes that lint finds",
-        table(["finding", "severity", "what is wrong"],
-              [(code(name), severity.lower(), title) for _, name, severity, _, title, *_
-               in rows("models/lint/rules/rules.def", "HA_LINT")]),
+        *findings(),
         "## Rules that the model follows",
         "These add to the [simulated behaviour](behaviour.md) and the "
         "[failure modes](failure-modes.md).",
@@ -317,9 +327,20 @@ def product_row(product: dict[str, Any]) -> list[str]:
              or (trait == "holdsState" and "behaviour" not in product)]
     failover = product.get("failover", {})
     time = " to ".join(failover.get("range", []))
-    return [f"[{product['name']}](../../configs/products/{product['name']}.yaml)",
-            signs(product["recognise"]), "; ".join(filter(None, rule)),
+    return [signs(product["recognise"]), "; ".join(filter(None, rule)),
             time + " (an estimate)" * failover.get("guess", False)]
+
+
+def product_link(name: str) -> str:
+    return f"[{name}](../../configs/products/{name}.yaml)"
+
+
+def joined(named_rows: Iterable[tuple[str, Sequence[str]]]) -> list[list[str]]:
+    """The rows of a table, of which those that differ only in their name become one."""
+    names = collections.defaultdict(list)
+    for name, cells in named_rows:
+        names[tuple(cells)].append(name)
+    return [[", ".join(same), *cells] for cells, same in names.items()]
 
 
 def products() -> list[str]:
@@ -332,12 +353,12 @@ def products() -> list[str]:
         "time without a leader, or the pause, after a node falls silent; settings "
         "change it. Each product's file names its sources.",
         table(["product", "recognised by", "behaviour", "failover"],
-              [product_row(product) for product in whole if "recognise" in product]),
+              joined((product_link(product["name"]), product_row(product))
+                     for product in whole if "recognise" in product)),
         "## Operators",
         table(["resource", "group", "file"],
-              [(code(rule["kind"]), rule["group"],
-                f"[{name}](../../configs/products/{name}.yaml)")
-               for name, own in files.items() for rule in own.get("operator", [])]),
+              joined((code(rule["kind"]), (rule["group"], product_link(name)))
+                     for name, own in files.items() for rule in own.get("operator", []))),
     ]
 
 
