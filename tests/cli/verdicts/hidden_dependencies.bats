@@ -77,6 +77,9 @@ eks() {
         template) state "r(\"aws_launch_template\"; {id: \"t\", $values}), r(\"aws_eks_node_group\";
             {launch_template: [{id: \"t\"}], subnet_ids: [\"a\"], scaling_config: [{desired_size: 1}]})" ;;
         gke) state "r(\"google_container_cluster\"; {location: \"r-west1\", initial_node_count: 1} + {$values})" ;;
+        eks) eks 'endpoint_private_access: true' 'nat_gateway_id: .'
+            command jq ".values.root_module.resources[0].values += {$values}" "$t/state.json" | file more.json
+            mv "$t/more.json" "$t/state.json" ;;
         pool) state "r(\"google_container_node_pool\"; {location: \"r-west1\", node_count: 1, $values})" ;;
         aks) state "r(\"azurerm_kubernetes_cluster\"; {default_node_pool: [{node_count: 1}]} + {$values})" ;;
         esac
@@ -88,6 +91,16 @@ template|.host_id|placement: [{host_id: "h"}]
 template|.tenancy|placement: [{tenancy: "host"}]
 template|.capacity_reservation_target|capacity_reservation_specification: [{capacity_reservation_target: [{capacity_reservation_id: "c"}]}]
 template|.subnet_id|network_interfaces: [{subnet_id: "a"}]
+eks||role_arn: "r", identity: [{oidc: [{issuer: "i"}]}], kubernetes_network_config: [{service_ipv4_cidr: "c"}]
+eks||new_text: "", new_switch: false, new_block: [], new_map: {}, new_value: null
+eks|.new_block|new_block: [{zone: "a"}]
+eks||kube_scheduler_config: [{node_resources_fit: [{scoring_strategy: [{type: "LeastAllocated"}]}]}]
+eks|.type|kube_scheduler_config: [{node_resources_fit: [{scoring_strategy: [{type: "MostAllocated"}]}]}]
+gke||master_auth: [{client_key: "k"}], cluster_autoscaling: [{enabled: false, autoscaling_profile: "BALANCED"}]
+gke|.autoscaling_profile|cluster_autoscaling: [{autoscaling_profile: "OPTIMIZE_UTILIZATION"}]
+gke|.new_switch|new_switch: true
+aks||kube_config_raw: "k", sku_tier: "Standard", bootstrap_profile: [{artifact_source: "Direct"}]
+aks|.new_text|new_text: "a"
 gke||location: "r-west1-b"
 gke|.location|location: "r-west1-b", node_locations: ["r-west1-c"]
 gke||node_config: [{reservation_affinity: [{consume_reservation_type: "NO_RESERVATION"}]}]
@@ -102,6 +115,15 @@ aks||default_node_pool: [{node_count: 1, upgrade_settings: [{max_surge: "10%", d
 aks|.max_surge|default_node_pool: [{node_count: 1, upgrade_settings: [{max_surge: "50%"}]}]
 aks|.capacity_reservation_group_id|default_node_pool: [{node_count: 1, capacity_reservation_group_id: "g"}]
 ROWS
+}
+
+@test "Terraform: no answer has the value of a cluster's unknown field" {
+    state 'r("azurerm_kubernetes_cluster"; {new_password: "hunter2",
+        default_node_pool: [{node_count: 9, zones: ["1", "2", "3"]}]})'
+    for format in table json; do
+        ends 4 $tenant -f "$t/state.json" --survive zone -v -o $format
+        [[ $out == *new_password* && $out$err != *hunter2* ]]
+    done
 }
 
 @test "Karpenter: a reservation, a tag that may select one zone, or a gap in the budgets is unread" {
@@ -155,6 +177,21 @@ ROWS
     ends 4 "$t/kops.yaml" --survive zone
     kops 'loadBalancer: {type: Public}' 'egress: nat-1'
     ends 4 $tenant -f "$t/kops.yaml" --survive zone
+}
+
+@test "the options of a component that stop pods or add a dependency are unread" {
+    while IFS='|' read -r key patch; do
+        file talos.yaml <<<"{clusterName: c, talosVersion: v1.9.0, endpoint: 'https://192.0.2.9:6443',
+            nodes: [{hostname: a, controlPlane: true}, {hostname: b}], patches: [\"$patch\"]}"
+        unread "$key" configs/applications/web.yaml -f "$t/talos.yaml"
+    done <<'ROWS'
+|cluster: {controllerManager: {extraArgs: {bind-address: 0.0.0.0, controllers: '*,bootstrapsigner,tokencleaner'}}}
+.controllers|cluster: {controllerManager: {extraArgs: {controllers: '*,-taint-eviction-controller'}}}
+.node-eviction-rate|cluster: {controllerManager: {extraArgs: {node-eviction-rate: 0}}}
+.authorization-webhook-config-file|cluster: {apiServer: {extraArgs: {authorization-webhook-config-file: a}}}
+.topologyManagerPolicy|machine: {kubelet: {extraConfig: {topologyManagerPolicy: restricted}}}
+.disabled|machine: {controlPlane: {scheduler: {disabled: true}}}
+ROWS
 }
 
 @test "kOps: an API in DNS is not said to have a load balancer, nor the cluster to be kubeadm's" {
