@@ -102,7 +102,7 @@ struct cli_effort cli_effort_default(void);
     {0, "each-cause", CLI_OPT_FLAG, &(q)->is_each_cause, NULL, NULL,                   \
      "apply --precision to every cause with at least 1% of the downtime too"},         \
     {0, "max-time", CLI_OPT_DURATION, &(q)->max_time_s, "TIME", NULL,                  \
-     "stop after this time; such a run is not reproducible"},                          \
+     "stop after this time, but finish the drills; the run is not reproducible"},      \
     {0, "method", CLI_OPT_CHOICE, &(q)->method, "NAME",                                \
      "auto|crude|biased|exact",                                                        \
      "crude: plain simulation; biased: importance sampling (default auto)"},           \
