@@ -75,12 +75,14 @@ HARMFUL = [
          "rules": [{"apiGroups": [""], "operations": ["CREATE"], "resources": ["pods"]}]}]),
      IN_PODS),
     (pods("shop", 1), PLANES),
+    (kube("networking.k8s.io/v1", "NetworkPolicy", "deny", spec={"podSelector": {}}),
+     [name for name in IN_PODS if name != "fleet"]),
 ]
 HARMLESS = [
     kube("monitoring.coreos.com/v1", "ServiceMonitor", "web", spec={"selector": {}}),
     kube("cert-manager.io/v1", "Certificate", "web", spec={"privateKey": {"size": 2048}}),
     kube("example.com/v1", "Dashboard", "web", spec={"panels": [{"title": "replicas and taints"}]}),
-    kube("networking.k8s.io/v1", "NetworkPolicy", "web", spec={"podSelector": {}}),
+    kube("networking.k8s.io/v1", "NetworkPolicy", "all", spec={"podSelector": {}, "ingress": [{}]}),
     kube("rbac.authorization.k8s.io/v1", "Role", "web", rules=[{"resources": ["pods"]}]),
     kube("node.k8s.io/v1", "RuntimeClass", "unused", handler="runsc", scheduling=ONE_ZONE),
     kube("autoscaling.k8s.io/v1", "VerticalPodAutoscaler", "watch", spec={

@@ -17,6 +17,7 @@
 #include "models/design/services/service_needs.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/apps/app_slice.h"
+#include "models/readers/build/network_policies.h"
 #include "models/readers/merge/config_file.h"
 #include "models/readers/input/folder.h"
 #include "models/readers/input/folder_faults.h"
@@ -85,14 +86,24 @@ static bool is_target(const struct ha_workload *w, const char *name)
                0;
 }
 
+/* Returns "" for an object of all namespaces. Istio applies the policies of its own
+ * namespace to the whole mesh. */
+static const char *space_reached_by(const struct ha_yaml *object)
+{
+    if (ha_app_is(object, "AuthorizationPolicy") &&
+        strcmp(ha_app_space(object), "istio-system") == 0) {
+        return "";
+    }
+    return ha_app_is(object, "Namespace") ? ha_app_name(object) : ha_app_space(object);
+}
+
 /* Values seldom say what the release and its namespace are called. An object that the
  * user has written for them may then have any name, but one of a dump is another's. */
 static bool reaches_workload(const struct ha_design *design,
                              const struct ha_workload *w, const struct ha_yaml *object)
 {
     const bool is_of_dump = ha_yaml_at(object, "metadata.uid") != nullptr;
-    const char *space =
-        ha_app_is(object, "Namespace") ? ha_app_name(object) : ha_app_space(object);
+    const char *space = space_reached_by(object);
     const char *own = ha_app_space(w->object);
     const char *target =
         ha_yaml_text(ha_yaml_at(object, "spec.targetRef.name"),
@@ -112,20 +123,31 @@ static bool reaches_workload(const struct ha_design *design,
                                 : !is_of_dump || strcmp(w->name, target) == 0;
 }
 
+/* Returns a bit for each workload that the service needs and the object can reach. */
+static uint32_t reached_workloads(const struct ha_design *design,
+                                  const struct ha_design_request *request,
+                                  const struct ha_yaml *object)
+{
+    const bool needs_all = design->has_control_plane || request->is_about_capacity;
+    uint32_t reached = 0;
+
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        const struct ha_workload *w = design->workload[i];
+
+        if (reaches_workload(design, w, object) &&
+            (needs_all || ha_service_needs(design, 0, w))) {
+            reached |= UINT32_C(1) << i;
+        }
+    }
+    return reached;
+}
+
 static bool reaches_service(const struct ha_design *design,
                             const struct ha_design_request *request,
                             const struct ha_yaml *object)
 {
-    const bool needs_all = design->has_control_plane || request->is_about_capacity;
-    bool does = ha_object_risk(object, false).is_far_reaching;
-
-    for (uint32_t i = 0; !does && i < design->n_workloads; i++) {
-        const struct ha_workload *w = design->workload[i];
-
-        does = (needs_all || ha_service_needs(design, 0, w)) &&
-               reaches_workload(design, w, object);
-    }
-    return does;
+    return ha_object_risk(object, false).is_far_reaching ||
+           reached_workloads(design, request, object) != 0;
 }
 
 static struct ha_account_entry *find_runtime_class(const struct ha_account *account,
@@ -176,6 +198,9 @@ static void narrow(struct ha_design *design, const struct ha_design_request *req
         } else if (e->sort == HA_OF_OBJECT && e->bearing == HA_BEARS_policy &&
                    !reaches_service(design, request, e->object)) {
             e->bearing = HA_BEARS_elsewhere;
+        } else if (e->bearing == HA_BEARS_traffic) {
+            e->bearing = ha_bearing_of_network_policy(
+                design, e->object, reached_workloads(design, request, e->object));
         }
     }
 }

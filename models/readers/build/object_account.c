@@ -247,6 +247,9 @@ static enum ha_bearing bearing_by_kind(struct scene *s, const struct ha_yaml *ob
         (is_expanded(s, object) || scales_manifest(s, object))) {
         return HA_BEARS_looked_up;
     }
+    if (bearing == HA_BEARS_traffic && is_of_chart(s, object)) {
+        return HA_BEARS_rendered;
+    }
     if (bearing == HA_BEARS_stranger) {
         return bearing_of_stranger(s, object,
                                    source_of(s, object)->has_own_workload ||

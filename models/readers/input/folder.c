@@ -27,7 +27,7 @@
 #define UNUSED_KINDS                                                                   \
     "Event|Endpoints|EndpointSlice|Lease|ControllerRevision|Job|CronJob|"              \
     "CustomResourceDefinition|ServiceAccount|Role|RoleBinding|ClusterRole|"            \
-    "ClusterRoleBinding|NetworkPolicy|Kustomization|Component|PodMetrics|NodeMetrics"
+    "ClusterRoleBinding|Kustomization|Component|PodMetrics|NodeMetrics"
 #define HARMLESS_KEYS                                                                  \
     "apiVersion|kind|metadata|resources|bases|images|commonAnnotations|"               \
     "buildMetadata|sortOptions|generatorOptions"

@@ -19,8 +19,8 @@
 #define ETCD  "controlPlane.backingStore.etcd.deploy.statefulSet"
 
 #define HARMLESS_KINDS                                                                 \
-    "ServiceAccount|Role|RoleBinding|ClusterRole|ClusterRoleBinding|NetworkPolicy|"    \
-    "ServiceMonitor|Ingress"
+    "ServiceAccount|Role|RoleBinding|ClusterRole|ClusterRoleBinding|ServiceMonitor|"   \
+    "Ingress"
 
 /* JSON pointers into a workload. Without a value, the field is harmless. */
 static const struct patched_field {
