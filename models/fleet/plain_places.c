@@ -200,15 +200,11 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
 
     a.v = v;
     a.pod = pod;
-    if (pod->source != NULL) {
-        const uint32_t last = v->fleet->origin[ha_sched_n_nodes(v->sched) - 1];
-
-        if (has_rules) {
-            begin(&a, v, pod);
-            scope.allows = allows;
-        } else if (memchr(pod->source->reach.may, false, last + 1) != NULL) {
-            scope.allows = selects;
-        }
+    if (has_rules) {
+        begin(&a, v, pod);
+        scope.allows = allows;
+    } else if (pod->source != NULL && !pod->source->reach.allows_all) {
+        scope.allows = selects;
     }
     int32_t node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, draw);
 

@@ -206,6 +206,7 @@ struct ha_spec_reach ha_spec_reach(struct sim_arena *arena, const struct ha_yaml
     (void)mark_nodes(spec, host, false, false, may);
     reach.may = may;
     reach.may_anywhere = may + n;
+    reach.allows_all = memchr(may, false, n) == NULL;
     return reach;
 }
 

@@ -28,6 +28,7 @@ void ha_spec_selects(const struct ha_yaml *spec, const struct ha_host *host,
 struct ha_spec_reach {
     const bool *may;
     const bool *may_anywhere; /* whatever its zone and name */
+    bool allows_all;          /* If set, `may` has every node and spare. */
     bool names_nodes;         /* It asks for one node by its name. */
     bool lists_nodes;         /* It asks for one of several, or for one. */
 };

@@ -147,6 +147,13 @@ static double guess_count(const struct ha_size_test *test, uint32_t i)
     return fmax(floor(before->count[i] * fmax(times, 1)), floor_of(test, i));
 }
 
+/* Returns roughly the nodes between a usual placement of large pods on n nodes, and the
+ * worst of several. */
+static double luck_of(double n)
+{
+    return sqrt(n) / 5;
+}
+
 struct ha_host_size ha_sizing_start(const struct ha_size_test *test)
 {
     const struct ha_size_search *s = test->search;
@@ -156,11 +163,14 @@ struct ha_host_size ha_sizing_start(const struct ha_size_test *test)
         double n = guess_count(test, i);
 
         /* A trial that fails by luck is the cheaper one, so the guide is the size that
-         * has just failed for the smaller load. */
+         * has just failed for the smaller load. Its luck does not grow with the
+         * load. */
         if (follows_smaller_load(test, i) && s->trials->needs_luck) {
             const double n_before = smaller_load_of(s)->needed[test->reserve].count[i];
+            const double times = n / n_before;
 
-            n = fmax(n - n * unit_of(test, i) / n_before, floor_of(test, i));
+            n -= times * unit_of(test, i) + (times - 1) * luck_of(n_before);
+            n = fmax(n, floor_of(test, i));
         }
         if (s->load[i].is_shared) { /* A smaller load has settled how the pods split. */
             n = fmax(s->request->before != NULL ? floor_of(test, i) : n,
@@ -377,8 +387,7 @@ static double guess_ceiling(const struct series *all, const struct ha_size_trial
     const uint32_t first = (uint32_t)__builtin_ctzll(all->cut);
     const struct ha_pool_limit *of_zone = &s->out->limit[HA_RESERVE_ZONE][first];
     const bool has_gaps = has_many_gaps(all, t);
-    /* Roughly the nodes between a usual placement and the worst of several. */
-    const double luck = has_gaps ? sqrt(most) / 5 : 0;
+    const double luck = has_gaps ? luck_of(most) : 0;
     /* A larger failure of the same load shows the gaps better than a smaller load. */
     const bool follows_load = follows_smaller_load(test, first) &&
                               !s->load[first].is_shared &&
@@ -393,9 +402,8 @@ static double guess_ceiling(const struct series *all, const struct ha_size_trial
         guess = fmax(guess, ceil(most - most / zones_of(test, first) - luck / 4));
     }
     /* The gaps that have set the count for a node failure are there without one. */
-    if (test->reserve == HA_RESERVE_FIT && has_gaps &&
-        s->out->limit[HA_RESERVE_NODE][first].large_pod != NULL) {
-        guess = fmax(guess, floor(most - luck));
+    if (test->reserve == HA_RESERVE_FIT && has_gaps) {
+        return fmax(guess, floor(most - luck));
     }
     /* A drain needs room in its own zone, so no zone is likely to spare a node. */
     if (test->reserve == HA_RESERVE_NODE && of_zone->is_drain) {
