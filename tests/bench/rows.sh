@@ -15,10 +15,13 @@ noise=1.3
 heading() { printf '%-52s %8s %6s %6s %6s\n' "$1" "CPU s" MB ratio limit; }
 
 # measure FILE PROGRAM ARG...: appends the cost of a command, whatever its verdict.
+# The shell counts milliseconds, while GNU time would cut a third off the shortest rows.
 measure() {
-    local code=0
+    local code=0 TIMEFORMAT='%3U %3S'
     rm -rf "$work/deck" "$work/charts" # --charts replaces no deck that another program has drawn.
-    /usr/bin/time -qao "$work/$1" -f '%U %S %M' "${@:2}" -j 1 >/dev/null 2>"$work/errors" || code=$?
+    { time /usr/bin/time -qo "$work/kb" -f %M "${@:2}" -j 1 >/dev/null 2>"$work/errors"; } \
+        2>"$work/seconds" || code=$?
+    paste -d ' ' "$work/seconds" "$work/kb" >>"$work/$1"
     if [[ $code != [034] ]]; then
         cat "$work/errors" >&2
         exit 1
