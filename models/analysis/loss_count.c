@@ -404,6 +404,21 @@ void ha_count_losses(const struct ha_pod_map *map, enum ha_loss_kind kind,
     }
 }
 
+/* Drills call this for each pair of workloads, and most workloads have lost no pod. */
+static void revive(struct ha_census *census, uint32_t workload)
+{
+    static constexpr uint16_t none[HA_CENSUS_ZONES] = {};
+    uint16_t *lost = census->lost[workload];
+
+    if (memcmp(lost, none, sizeof(none)) == 0) {
+        return;
+    }
+    for (uint32_t zone = 0; zone < HA_CENSUS_ZONES; zone++) {
+        census->running[workload] += lost[zone];
+        lost[zone] = 0;
+    }
+}
+
 bool ha_loss_is_due_to(const struct ha_pod_map *map, const struct ha_counted_loss *loss,
                        uint32_t service, uint32_t workload, uint32_t *n_left)
 {
@@ -415,9 +430,8 @@ bool ha_loss_is_due_to(const struct ha_pod_map *map, const struct ha_counted_los
     read_budgets(&c);
     take(&c, &t);
     for (uint32_t w = 0; w < map->design->n_workloads; w++) {
-        for (uint32_t zone = 0; w != workload && zone < HA_CENSUS_ZONES; zone++) {
-            t.census.running[w] += t.census.lost[w][zone];
-            t.census.lost[w][zone] = 0;
+        if (w != workload) {
+            revive(&t.census, w);
         }
     }
     if (ha_gates_count(map->gates, map->design, service, &t.census).is_up) {
