@@ -30,6 +30,7 @@
 #include "sim/biased/learned.h"
 #include "sim/biased/overlaps.h"
 #include "sim/biased/weighted_counts.h"
+#include "sim/core/drivers.h"
 #include "sim/core/probe.h"
 #include "sim/measure/interval.h"
 
@@ -38,11 +39,11 @@
 #define UNSOUGHT      3.7  /* largest scores that other services may lack */
 #define MOST_UNSOUGHT 0.06 /* their share, at most */
 #define SMALL_GUESS   0.3  /* of the precision: a smaller allowance may stop */
-#define FORESEEN   2.0 /* half-width, over its goal, that predicts a run's length */
-#define HALVES_Z   4.0
-#define EXCESS_Z   5.0
-#define SHARE_PART 0.5   /* 5 % precision: the share of good years within 10 points */
-#define NO_END     100.0 /* widens: 5 % become a factor of 150 */
+#define FORESEEN      2.0  /* half-width, over its goal, that predicts a run's length */
+#define HALVES_Z      4.0
+#define EXCESS_Z      5.0
+#define SHARE_PART    0.5 /* 5 % precision: the share of good years within 10 points */
+#define NO_END        100.0 /* widens: 5 % become a factor of 150 */
 /* A run that stops when its spread looks small stops too often at a spread that is too
  * small. Without this factor, 93.1 % of 1,080 intervals at 95 % contained the true
  * value (tests/soak). */
@@ -446,7 +447,6 @@ void sim_bias_result_fill(struct sim_result *result, const struct sim_bias_plan 
         const struct sim_belief belief = set_widths(&view, plan, batch);
         sim_batches_fill_service(result, &view, &belief);
         const bool is_timed = !plan->only_focus || s == plan->focus;
-
         if (!model->is_absorbing && !study->is_rough && is_timed) {
             sim_bias_fill_windows(result, &view);
         }
@@ -553,7 +553,7 @@ double sim_bias_allowed(const struct sim_bias_plan *plan, const struct sim_study
     const struct sim_batches view =
         view_of(plan, batch, n, study->focus, study->confidence);
     const struct sim_belief belief = judge(&view, plan, batch);
-    double granted = study->granted_events > 0.0 ? study->granted_events : HUGE_VAL;
+    double granted = sim_study_grant(study);
     double half_width;
 
     if (belief.is_flagged && !study->is_glance) {

@@ -8,6 +8,8 @@
 #ifndef SIM_DRIVERS_H
 #define SIM_DRIVERS_H
 
+#include <math.h>
+
 #include "sim/core/stop.h"
 #include "sim/exact.h"
 #include "sim/study.h"
@@ -26,6 +28,12 @@ struct sim_done {
  * follows from `done`. `down` is the unavailability of the focus service so far. */
 void sim_study_report(const struct sim_study *study, struct sim_done done,
                       struct sim_estimate down, double years);
+
+/* Returns study->granted_events, or infinity if the study has no such limit. */
+static inline double sim_study_grant(const struct sim_study *study)
+{
+    return study->granted_events > 0.0 ? study->granted_events : HUGE_VAL;
+}
 
 /* Plain Monte Carlo simulation. Works for every model. */
 int sim_crude_run(const struct sim_model *model, const struct sim_study *study,

@@ -294,16 +294,20 @@ static double predict_replications(const struct crude *crude)
                 n * MIN_EFFECTIVE / effective_number(crude));
 }
 
-static struct sim_glimpse glimpse_now(const struct crude *crude)
+/* The share of windows within the budget so far. It is unknown without any window. */
+static struct sim_estimate met_now(const struct crude *crude)
 {
     const struct sim_service_tally *t = &crude->tally.service[crude->study->focus];
-    struct sim_glimpse seen = {estimate_now(crude), sim_estimate_unknown()};
 
-    if (crude->phase == LONG_RUN && t->n_windows > 0) {
-        seen.met = sim_interval_share(t->n_windows_met, t->n_windows,
-                                      crude->study->confidence);
-    }
-    return seen;
+    return sim_interval_share(t->n_windows_met, t->n_windows, crude->study->confidence);
+}
+
+static struct sim_glimpse glimpse_now(const struct crude *crude)
+{
+    const bool has_windows = crude->phase == LONG_RUN;
+
+    return (struct sim_glimpse){estimate_now(crude),
+                                has_windows ? met_now(crude) : sim_estimate_unknown()};
 }
 
 static bool is_slight(const struct crude *crude)
@@ -314,14 +318,11 @@ static bool is_slight(const struct crude *crude)
 static bool is_precise(const struct crude *crude)
 {
     const struct sim_study *study = crude->study;
-    const struct sim_service_tally *t = &crude->tally.service[study->focus];
 
-    if (study->only_verdict && t->n_windows > 0) {
-        return sim_study_is_decided(
-            study,
-            sim_interval_share(t->n_windows_met, t->n_windows, study->confidence));
+    if (study->only_verdict && crude->tally.service[study->focus].n_windows > 0) {
+        return sim_study_is_decided(study, met_now(crude));
     }
-    return width_now(crude) <= crude->study->precision &&
+    return width_now(crude) <= study->precision &&
            effective_number(crude) >= MIN_EFFECTIVE;
 }
 
@@ -412,9 +413,8 @@ static uint64_t next_checkpoint(const struct crude *crude, double n_most)
 static void play_by_precision(struct crude *crude)
 {
     const double before = (double)crude->tally.n_events;
-    const double granted = crude->study->granted_events;
     const double most =
-        fmin((double)crude->study->max_events, granted > 0.0 ? granted : HUGE_VAL);
+        fmin((double)crude->study->max_events, sim_study_grant(crude->study));
     double n_most = HUGE_VAL;
 
     do {
@@ -515,12 +515,11 @@ int sim_crude_run(const struct sim_model *model, const struct sim_study *study,
 int sim_crude_bound(const struct sim_model *model, const struct sim_study *study,
                     struct sim_result *result, struct sim_err *err)
 {
-    const double granted =
-        study->granted_events > 0.0 ? study->granted_events : HUGE_VAL;
+    const double most = fmin(sim_study_grant(study), sim_probe_events(study));
     struct sim_study probe = *study;
 
     probe.is_probe = true;
-    return play_all(model, &probe, fmin(granted, sim_probe_events(study)), result, err);
+    return play_all(model, &probe, most, result, err);
 }
 
 void sim_crude_first_outage(const struct sim_model *model,
