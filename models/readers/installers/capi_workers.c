@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "models/account/risky_words.h"
-#include "models/design/fields/field_tables.h"
 #include "models/host/instance_types.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/installers/component_flags.h"
@@ -162,7 +161,6 @@ void ha_capi_name_scripts(struct ha_draft *d, const struct ha_yaml *object,
 {
     static const char *const keys[] = {"files", "bootCommands", "preKubeadmCommands",
                                        "postKubeadmCommands"};
-    const struct ha_field_search search = {d->in.arena, &d->out->account, object};
 
     for (size_t k = 0; k < sizeof(keys) / sizeof(*keys); k++) {
         const char *own = sim_arena_printf(d->in.arena, "%s.%s", path, keys[k]);
@@ -172,7 +170,8 @@ void ha_capi_name_scripts(struct ha_draft *d, const struct ha_yaml *object,
             const struct ha_yaml *item = list->item[i];
 
             if (ha_text_is_risky(item)) {
-                ha_fields_add(&search, HA_BEARS_script, own, keys[k], item->place);
+                ha_draft_add_field(d, object, HA_BEARS_script, own, keys[k],
+                                   item->place);
                 break;
             }
         }

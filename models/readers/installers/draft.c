@@ -37,6 +37,14 @@ void ha_draft_search(struct ha_draft *d, const struct ha_yaml *object,
                      table, node, path);
 }
 
+void ha_draft_add_field(struct ha_draft *d, const struct ha_yaml *object,
+                        enum ha_bearing bearing, const char *path, const char *name,
+                        struct ha_origin place)
+{
+    ha_fields_add(&(struct ha_field_search){d->in.arena, &d->out->account, object},
+                  bearing, path, name, place);
+}
+
 void ha_draft_leave_out(struct ha_draft *d, const struct ha_yaml *object,
                         const char *path, enum ha_bearing bearing)
 {
@@ -44,8 +52,8 @@ void ha_draft_leave_out(struct ha_draft *d, const struct ha_yaml *object,
     const char *dot = strrchr(path, '.');
 
     if (!ha_yaml_is_null(node)) {
-        ha_fields_add(&(struct ha_field_search){d->in.arena, &d->out->account, object},
-                      bearing, path, dot != NULL ? dot + 1 : path, node->place);
+        ha_draft_add_field(d, object, bearing, path, dot != NULL ? dot + 1 : path,
+                           node->place);
     }
 }
 
@@ -203,6 +211,17 @@ void ha_draft_add_labels(struct ha_draft *d, struct ha_yaml *item,
          i++) {
         ha_draft_add_label(d, item, labels->entry[i].key,
                            ha_yaml_text(labels->entry[i].value, ""));
+    }
+}
+
+void ha_draft_add_names(struct ha_draft *d, struct ha_yaml *list,
+                        const struct ha_yaml *map, const char *key)
+{
+    uint32_t n = 0;
+    const char **name = ha_read_texts(&d->in, map, key, &n);
+
+    for (uint32_t i = 0; i < n && d->in.code == 0; i++) {
+        ha_draft_add_name(d, list, name[i]);
     }
 }
 

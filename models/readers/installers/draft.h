@@ -72,6 +72,10 @@ bool ha_list_has(const struct ha_yaml *list, const char *text);
 /* Appends a name to a list unless it is there. */
 void ha_draft_add_name(struct ha_draft *d, struct ha_yaml *list, const char *name);
 
+/* Does so for each name in map[key]. */
+void ha_draft_add_names(struct ha_draft *d, struct ha_yaml *list,
+                        const struct ha_yaml *map, const char *key);
+
 /* Adds a taint, written as KEY=VALUE:EFFECT or KEY:EFFECT, to a pool or a node. */
 void ha_draft_add_taint(struct ha_draft *d, struct ha_yaml *item, const char *taint);
 
@@ -118,6 +122,12 @@ int64_t ha_draft_set_machine_type(struct ha_draft *d, struct ha_yaml *item,
  * The node stands at `path` in `object`. Both may be NULL. */
 void ha_draft_search(struct ha_draft *d, const struct ha_yaml *object,
                      const char *table, const struct ha_yaml *node, const char *path);
+
+/* Enters a field as one that is not simulated. It stands at `path` in `object`, which
+ * may be NULL, and messages call it `name`. */
+void ha_draft_add_field(struct ha_draft *d, const struct ha_yaml *object,
+                        enum ha_bearing bearing, const char *path, const char *name,
+                        struct ha_origin place);
 
 /* Enters the field at a path of an object as one that is not simulated, unless it is
  * absent. */

@@ -9,6 +9,8 @@
 
 #include <string.h>
 
+#include "models/readers/installers/node_groups.h"
+
 void ha_eksctl_read_route(struct ha_draft *d, const struct ha_yaml *config,
                           const struct ha_yaml *group)
 {
@@ -21,15 +23,10 @@ void ha_eksctl_read_route(struct ha_draft *d, const struct ha_yaml *config,
         return;
     }
     if (ha_yaml_get(vpc, "id") != NULL || ha_yaml_get(vpc, "subnets") != NULL) {
-        ha_account_add(&d->out->account, d->in.arena,
-                       (struct ha_account_entry){
-                           .bearing = HA_BEARS_path,
-                           .object = config,
-                           .path = "vpc",
-                           .name = "the nodes' route to the public API endpoint",
-                           .advice = "Set vpc.clusterEndpoints.privateAccess, or check "
-                                     "that each zone has its own NAT gateway",
-                           .place = vpc->place});
+        ha_leave_out_route(d,
+                           (struct ha_account_entry){
+                               .object = config, .path = "vpc", .place = vpc->place},
+                           "vpc.clusterEndpoints.privateAccess");
     } else if (strcmp(gateway, "Single") == 0) {
         ha_tree_set_plain(d->in.arena, d->tree, "singleNatGateway", "true");
     }

@@ -21,17 +21,6 @@
 
 #define N_LETTERS 6 /* The largest region of AWS has the zones a to f. */
 
-void ha_eksctl_add_names(struct ha_draft *d, struct ha_yaml *list,
-                         const struct ha_yaml *map, const char *key)
-{
-    uint32_t n = 0;
-    const char **name = ha_read_texts(&d->in, map, key, &n);
-
-    for (uint32_t i = 0; i < n && d->in.code == 0; i++) {
-        ha_draft_add_name(d, list, name[i]);
-    }
-}
-
 /* A subnet has its zone as its key, or in `az`. */
 static const char *zone_of_subnet(struct ha_draft *d, const struct ha_entry *subnet)
 {
@@ -98,7 +87,7 @@ static void add_usual_zones(struct ha_draft *d, const struct ha_yaml *doc,
     const struct ha_yaml *subnets = subnets_of(d, doc, is_private);
     const char *region = ha_yaml_text(ha_yaml_at(doc, "metadata.region"), "");
 
-    ha_eksctl_add_names(d, list, doc, "availabilityZones");
+    ha_draft_add_names(d, list, doc, "availabilityZones");
     if (list->n > 0) {
         return;
     }
@@ -146,11 +135,11 @@ const struct ha_yaml *ha_eksctl_zones(struct ha_draft *d, const struct ha_yaml *
     struct ha_yaml *subnets = ha_yaml_new_list(d->in.arena);
     struct ha_yaml *usual = ha_yaml_new_list(d->in.arena);
 
-    ha_eksctl_add_names(d, zones, group, "availabilityZones");
+    ha_draft_add_names(d, zones, group, "availabilityZones");
     if (zones->n > 0) {
         return zones;
     }
-    ha_eksctl_add_names(d, subnets, group, "subnets");
+    ha_draft_add_names(d, subnets, group, "subnets");
     add_usual_zones(d, doc, usual, ha_is_true_at(group, "privateNetworking"));
     for (uint32_t i = 0; i < subnets->n && usual->n > 0; i++) {
         const char *zone = find_subnet(d, doc, subnets->item[i]->text);

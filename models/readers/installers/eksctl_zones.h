@@ -10,8 +10,4 @@
 const struct ha_yaml *ha_eksctl_zones(struct ha_draft *d, const struct ha_yaml *doc,
                                       const struct ha_yaml *group);
 
-/* Adds the names in map[key] to `list`, unless it has them. */
-void ha_eksctl_add_names(struct ha_draft *d, struct ha_yaml *list,
-                         const struct ha_yaml *map, const char *key);
-
 #endif

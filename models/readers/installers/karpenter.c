@@ -17,10 +17,8 @@
  */
 #include <string.h>
 
-#include "models/design/fields/field_tables.h"
 #include "models/host/node_edit.h"
 #include "models/host/pool_limits.h"
-#include "models/readers/installers/eksctl_zones.h"
 #include "models/readers/installers/karpenter_rules.h"
 #include "models/readers/installers/kubelet_settings.h"
 #include "models/readers/installers/node_groups.h"
@@ -120,7 +118,7 @@ static void look_at_host(struct karpenter *k)
 
     if (ha_yaml_count(pools) == 0 || !is_from_flags(pools->item[0])) {
         k->has_groups = pools != nullptr || ha_yaml_get(host, "nodes") != nullptr;
-        ha_eksctl_add_names(d, k->usual_zones, host, "zones");
+        ha_draft_add_names(d, k->usual_zones, host, "zones");
     } else {
         k->typed = pools->item[0];
     }
@@ -133,7 +131,7 @@ static void look_at_host(struct karpenter *k)
                                      : USUAL_ZONES);
     }
     if (k->has_groups) {
-        ha_eksctl_add_names(d, k->groups.zones, host, "zones");
+        ha_draft_add_names(d, k->groups.zones, host, "zones");
     }
     if (k->has_groups && pools != nullptr) {
         ha_yaml_set(d->in.arena, d->tree, "nodePools",
@@ -158,8 +156,8 @@ static void assume_zones(struct karpenter *k)
 
     k->assumes_zones = !is_given;
     for (uint32_t i = 0; i < k->pools->n; i++) {
-        ha_eksctl_add_names(d, zones,
-                            ha_node_pool_values(k->pools->item[i], HA_ZONE_LABEL), "");
+        ha_draft_add_names(d, zones,
+                           ha_node_pool_values(k->pools->item[i], HA_ZONE_LABEL), "");
     }
     /* A zone's name ends with a letter, or on Azure with a number. */
     const char *like = zones->n > 0 ? zones->item[0]->text : "a";
@@ -186,10 +184,8 @@ static const struct ha_yaml *zones_of(struct karpenter *k, const struct ha_yaml 
         }
         /* The installer's zones may have assumed names, and so be the same ones. */
         if (k->has_groups && !ha_list_has(k->usual_zones, zone)) {
-            ha_fields_add(
-                &(struct ha_field_search){d->in.arena, &d->out->account, pool},
-                HA_BEARS_site, HA_REQUIREMENTS, "a zone that no node group has",
-                from->item[i]->place);
+            ha_draft_add_field(d, pool, HA_BEARS_site, HA_REQUIREMENTS,
+                               "a zone that no node group has", from->item[i]->place);
         }
     }
     if (zones->n == 0 && ha_read_fail(&d->in, ha_yaml_at(pool, HA_REQUIREMENTS),
@@ -246,10 +242,9 @@ static void apply_requirement(struct karpenter *k, const struct ha_yaml *pool,
         ha_draft_add_label(d, item, key, ha_yaml_text(values->item[0], ""));
     }
     if (!is_read) {
-        ha_fields_add(&(struct ha_field_search){d->in.arena, &d->out->account, pool},
-                      HA_BEARS_site, HA_REQUIREMENTS,
-                      sim_arena_printf(d->in.arena, "the requirement on %.80s", key),
-                      own->place);
+        ha_draft_add_field(
+            d, pool, HA_BEARS_site, HA_REQUIREMENTS,
+            sim_arena_printf(d->in.arena, "the requirement on %.80s", key), own->place);
     }
 }
 
@@ -373,9 +368,8 @@ static const struct ha_yaml *add_limits(struct ha_draft *d, const struct ha_yaml
             !ha_is_variable(ha_yaml_text(e->value, ""))) {
             ha_yaml_set(d->in.arena, limits, e->key, e->value);
         } else {
-            ha_fields_add(
-                &(struct ha_field_search){d->in.arena, &d->out->account, pool},
-                HA_BEARS_site, "spec.limits",
+            ha_draft_add_field(
+                d, pool, HA_BEARS_site, "spec.limits",
                 sim_arena_printf(d->in.arena, "the limit on %.60s", e->key), e->place);
         }
     }
@@ -403,9 +397,8 @@ static int64_t count_nodes(struct karpenter *k, const struct ha_yaml *pool,
         return k->n_typed;
     }
     if (k->has_groups || (pool == k->main && k->typed == nullptr)) {
-        ha_fields_add(&(struct ha_field_search){d->in.arena, &d->out->account, pool},
-                      HA_BEARS_uncounted, "status.resources", "the current nodes",
-                      pool->place);
+        ha_draft_add_field(d, pool, HA_BEARS_uncounted, "status.resources",
+                           "the current nodes", pool->place);
     }
     if (is_counted && (k->has_groups || pool != k->main)) {
         ha_draft_assume_as(d,

@@ -14,10 +14,8 @@
  */
 #include <string.h>
 
-#include "models/design/fields/field_tables.h"
 #include "models/host/node_edit.h"
 #include "models/readers/installers/draft_endpoint.h"
-#include "models/readers/installers/eksctl_zones.h"
 #include "models/readers/installers/kops_network.h"
 #include "models/readers/installers/kubelet_settings.h"
 #include "models/readers/installers/node_groups.h"
@@ -133,9 +131,9 @@ static const struct ha_yaml *zones_of(struct kops *k, const struct ha_yaml *grou
     struct ha_yaml *zones = ha_yaml_new_list(d->in.arena);
     struct ha_yaml *subnets = ha_yaml_new_list(d->in.arena);
 
-    ha_eksctl_add_names(d, zones, group, "spec.zones");
+    ha_draft_add_names(d, zones, group, "spec.zones");
     if (zones->n == 0) {
-        ha_eksctl_add_names(d, subnets, group, "spec.subnets");
+        ha_draft_add_names(d, subnets, group, "spec.subnets");
     }
     for (uint32_t i = 0; i < subnets->n; i++) {
         ha_draft_add_name(d, zones, zone_of_subnet(k, group, subnets->item[i]->text));

@@ -15,7 +15,6 @@
 
 #include <string.h>
 
-#include "models/design/fields/field_tables.h"
 #include "models/text/shown_values.h"
 
 static bool agree_on(const struct ha_yaml *a, const struct ha_yaml *b, const char *key)
@@ -38,6 +37,16 @@ static bool covers(const struct ha_yaml *listed, const struct ha_yaml *subnets,
     return false;
 }
 
+static bool covers_all(const struct ha_yaml *listed, const struct ha_yaml *subnets)
+{
+    for (uint32_t s = 0; s < ha_yaml_count(subnets); s++) {
+        if (!covers(listed, subnets, subnets->item[s])) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool shares_egress(const struct ha_yaml *subnets, const struct ha_yaml *subnet)
 {
     for (uint32_t s = 0; s < subnets->n; s++) {
@@ -54,10 +63,9 @@ static void leave_out(struct ha_draft *d, const struct ha_yaml *cluster, uint32_
 {
     const struct ha_yaml *subnet = ha_yaml_at(cluster, "spec.subnets")->item[index];
 
-    ha_fields_add(&(struct ha_field_search){d->in.arena, &d->out->account, cluster},
-                  HA_BEARS_path,
-                  sim_arena_printf(d->in.arena, "spec.subnets[%u].%s", index, key),
-                  words, ha_yaml_get(subnet, key)->place);
+    ha_draft_add_field(d, cluster, HA_BEARS_path,
+                       sim_arena_printf(d->in.arena, "spec.subnets[%u].%s", index, key),
+                       words, ha_yaml_get(subnet, key)->place);
 }
 
 void ha_kops_check_network(struct ha_draft *d, const struct ha_yaml *cluster)
@@ -69,6 +77,10 @@ void ha_kops_check_network(struct ha_draft *d, const struct ha_yaml *cluster)
         ha_is_true_at(balancer, "useForInternalApi") &&
         strcmp(ha_yaml_text_at(balancer, "type"), "Internal") != 0;
 
+    if (ha_yaml_count(listed) > 0 && !covers_all(listed, subnets)) {
+        ha_draft_add_field(d, cluster, HA_BEARS_path, "spec.api.loadBalancer.subnets",
+                           "the load balancer's subnet list", listed->place);
+    }
     for (uint32_t s = 0; s < ha_yaml_count(subnets); s++) {
         const struct ha_yaml *subnet = subnets->item[s];
         const bool has_egress = *ha_yaml_text_at(subnet, "egress") != '\0';
@@ -76,12 +88,6 @@ void ha_kops_check_network(struct ha_draft *d, const struct ha_yaml *cluster)
             *ha_yaml_text_at(subnet, "id") != '\0' &&
             !ha_is_among(ha_yaml_text_at(subnet, "type"), "Public|Utility");
 
-        if (ha_yaml_count(listed) > 0 && !covers(listed, subnets, subnet)) {
-            ha_fields_add(
-                &(struct ha_field_search){d->in.arena, &d->out->account, cluster},
-                HA_BEARS_path, "spec.api.loadBalancer.subnets",
-                "the load balancer's subnet list", listed->place);
-        }
         if (has_egress && shares_egress(subnets, subnet)) {
             leave_out(d, cluster, s, "egress", "the shared egress");
         } else if (!has_egress && is_foreign && is_api_outside) {

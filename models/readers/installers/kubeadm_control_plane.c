@@ -12,7 +12,6 @@
  */
 #include <string.h>
 
-#include "models/design/fields/field_tables.h"
 #include "models/design/pods/node_duties.h"
 #include "models/host/node_edit.h"
 #include "models/readers/forms/forms.h"
@@ -419,13 +418,12 @@ static void fill_control_plane(struct capi *c)
 /* An empty list of taints lets pods run on the servers. The tables skip it. */
 static void name_removed_taint(struct ha_draft *d, const char *path)
 {
-    const struct ha_field_search search = {d->in.arena, &d->out->account,
-                                           d->cluster->doc};
-    const struct ha_yaml *taints = ha_yaml_at(search.object, path);
+    const struct ha_yaml *doc = d->cluster->doc;
+    const struct ha_yaml *taints = ha_yaml_at(doc, path);
 
     if (taints != NULL && taints->kind == HA_YAML_LIST && taints->n == 0) {
-        ha_fields_add(&search, HA_BEARS_helps, path, "nodeRegistration.taints",
-                      taints->place);
+        ha_draft_add_field(d, doc, HA_BEARS_helps, path, "nodeRegistration.taints",
+                           taints->place);
     }
 }
 

@@ -16,7 +16,6 @@
 
 #include <string.h>
 
-#include "models/design/fields/field_tables.h"
 #include "models/host/node_edit.h"
 #include "models/text/shown_values.h"
 #include "models/text/units.h"
@@ -35,10 +34,9 @@ constexpr size_t n_resources = sizeof(resources) / sizeof(*resources);
 static void list_as_unread(struct ha_draft *d, struct ha_kubelet_source source,
                            const struct ha_entry *setting)
 {
-    ha_fields_add(
-        &(struct ha_field_search){d->in.arena, &d->out->account, source.object},
-        HA_BEARS_size, TEXT("%s.%s", source.path, setting->key), setting->key,
-        setting->value->place);
+    ha_draft_add_field(d, source.object, HA_BEARS_size,
+                       TEXT("%s.%s", source.path, setting->key), setting->key,
+                       setting->value->place);
 }
 
 /* To the kubelet, a limit of 0 stands for its default. */

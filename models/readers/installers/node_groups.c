@@ -15,7 +15,6 @@
 #include <string.h>
 
 #include "models/host/node_edit.h"
-#include "models/readers/installers/eksctl_zones.h"
 
 struct ha_cloud_groups ha_groups_begin(struct ha_draft *d)
 {
@@ -43,7 +42,7 @@ void ha_groups_keep_earlier(struct ha_cloud_groups *all)
         }
         return;
     }
-    ha_eksctl_add_names(d, all->zones, host, "zones");
+    ha_draft_add_names(d, all->zones, host, "zones");
     ha_yaml_set(d->in.arena, d->tree, "nodePools",
                 ha_yaml_merge(d->in.arena, pools, nullptr));
     all->n_nodes = 1;
@@ -235,4 +234,14 @@ void ha_groups_set_upkeep(const struct ha_cloud_groups *all)
         ha_draft_set_count(d, ha_tree_set_map(d->in.arena, d->tree, "drain"),
                            "concurrency", all->concurrency, nullptr);
     }
+}
+
+void ha_leave_out_route(struct ha_draft *d, struct ha_account_entry entry,
+                        const char *key)
+{
+    entry.bearing = HA_BEARS_path;
+    entry.name = "the nodes' route to the public API endpoint";
+    entry.advice = sim_arena_printf(
+        d->in.arena, "Set %s, or check that each zone has its own NAT gateway", key);
+    ha_account_add(&d->out->account, d->in.arena, entry);
 }

@@ -57,4 +57,9 @@ const char *ha_group_smallest_type(struct ha_draft *d, const struct ha_yaml *map
 /* Gives a pool a limit on pods that holds for every node type. */
 void ha_group_fix_pod_limit(struct ha_draft *d, struct ha_yaml *pool, int64_t n_pods);
 
+/* Enters the nodes' route to the public endpoint of EKS as unread. The entry gives
+ * its object, path and place. `key` is the setting that makes the endpoint private. */
+void ha_leave_out_route(struct ha_draft *d, struct ha_account_entry entry,
+                        const char *key);
+
 #endif

@@ -7,7 +7,6 @@
 
 #include <string.h>
 
-#include "models/design/fields/field_tables.h"
 #include "models/readers/installers/component_flags.h"
 #include "models/readers/installers/kubelet_settings.h"
 #include "models/text/yaml_embedded.h"
@@ -97,9 +96,8 @@ void ha_talos_patch(struct ha_draft *d, struct ha_machine *machine,
 
         if (ha_yaml_parse_embedded(arena, list->item[i], &patch, &ignored) != 0 ||
             patch->kind == HA_YAML_SCALAR) {
-            ha_fields_add(&(struct ha_field_search){arena, &d->out->account, NULL},
-                          HA_BEARS_unparsed, at, "a patch in a file or template",
-                          list->item[i]->place);
+            ha_draft_add_field(d, NULL, HA_BEARS_unparsed, at,
+                               "a patch in a file or template", list->item[i]->place);
         } else if (patch->kind == HA_YAML_MAP) {
             apply(d, machine, patch, at);
         }

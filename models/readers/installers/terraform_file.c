@@ -16,7 +16,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/design/fields/field_tables.h"
 #include "models/text/shown_values.h"
 #include "models/text/short_list.h"
 
@@ -291,7 +290,6 @@ static const char *path_of(struct ha_tf_file *f, const struct ha_tf_resource *r)
 void ha_tf_leave_out(struct ha_tf_file *f, const struct ha_tf_resource *r,
                      const char *path, enum ha_bearing bearing)
 {
-    const struct ha_field_search search = {f->d.in.arena, &f->d.out->account, nullptr};
     const char *name = *path != '\0' ? path : path_of(f, r);
 
     if (*path != '\0' && ha_tf_is_open(r, path)) {
@@ -299,9 +297,9 @@ void ha_tf_leave_out(struct ha_tf_file *f, const struct ha_tf_resource *r,
                                                          : "the unknown %s",
                     path);
     }
-    ha_fields_add(&search, bearing,
-                  TEXT("%s%s%s", path_of(f, r), *path != '\0' ? "." : "", path), name,
-                  r->values->place);
+    ha_draft_add_field(&f->d, nullptr, bearing,
+                       TEXT("%s%s%s", path_of(f, r), *path != '\0' ? "." : "", path),
+                       name, r->values->place);
 }
 
 void ha_tf_account(struct ha_tf_file *f, const struct ha_tf_resource *r,

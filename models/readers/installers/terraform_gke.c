@@ -13,7 +13,6 @@
  */
 #include <string.h>
 
-#include "models/readers/installers/eksctl_zones.h"
 #include "models/readers/installers/terraform_file.h"
 #include "models/text/shown_values.h"
 
@@ -41,7 +40,7 @@ static const struct ha_yaml *zones_of(struct ha_draft *d, const struct ha_yaml *
     struct ha_yaml *zones = ha_yaml_new_list(d->in.arena);
 
     if (pool != cluster) {
-        ha_eksctl_add_names(d, zones, pool, "node_locations");
+        ha_draft_add_names(d, zones, pool, "node_locations");
     }
     if (zones->n > 0) {
         return zones;
@@ -49,7 +48,7 @@ static const struct ha_yaml *zones_of(struct ha_draft *d, const struct ha_yaml *
     if (is_zone(location)) {
         ha_draft_add_name(d, zones, location);
     }
-    ha_eksctl_add_names(d, zones, cluster, "node_locations");
+    ha_draft_add_names(d, zones, cluster, "node_locations");
     if (zones->n == 0 && *location == '\0') {
         ha_draft_assume_as(d, ha_assumed(HA_DECISIVE, "one zone, the provider's"),
                            "a cluster without a location is in one zone");

@@ -139,15 +139,12 @@ void ha_tf_read_routes(struct ha_tf_file *f, const struct ha_tf_resource *cluste
                put_first(f->groups.zones, ways.zone)) {
         ha_tree_set_plain(f->d.in.arena, f->d.tree, "singleNatGateway", "true");
     } else if (ways.n_crossing + ways.n_unknown > 0) {
-        ha_account_add(
-            &f->d.out->account, f->d.in.arena,
-            (struct ha_account_entry){
-                .bearing = HA_BEARS_path,
-                .path = sim_arena_printf(f->d.in.arena, "%s.%.63s.vpc_config",
-                                         cluster->type, cluster->name),
-                .name = "the nodes' route to the public API endpoint",
-                .advice = "Set endpoint_private_access, or check that each zone has "
-                          "its own NAT gateway",
-                .place = cluster->values->place});
+        const char *path = sim_arena_printf(f->d.in.arena, "%s.%.63s.vpc_config",
+                                            cluster->type, cluster->name);
+
+        ha_leave_out_route(
+            &f->d,
+            (struct ha_account_entry){.path = path, .place = cluster->values->place},
+            "endpoint_private_access");
     }
 }
