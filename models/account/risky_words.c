@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "models/text/shown_values.h"
+#include "models/text/yaml_queries.h"
 
 enum word_class {
 #define HA_WORDS(name, words) name,
@@ -88,12 +89,6 @@ static void look_at_value(struct found *found, const char *text)
     }
 }
 
-static bool is_empty(const struct ha_yaml *node)
-{
-    return ha_yaml_is_null(node) ||
-           (node->kind == HA_YAML_SCALAR ? node->length == 0 : node->n == 0);
-}
-
 /* The recursion is bounded by the depth limit of the YAML reader. */
 /* NOLINTNEXTLINE(misc-no-recursion) */
 static void look_at(struct found *found, const struct ha_yaml *node,
@@ -108,7 +103,7 @@ static void look_at(struct found *found, const struct ha_yaml *node,
     for (uint32_t i = 0; node->kind == HA_YAML_MAP && i < node->n; i++) {
         const struct ha_entry *entry = &node->entry[i];
 
-        if (!is_empty(entry->value) && !ha_is_among(entry->key, skipped_keys)) {
+        if (!ha_yaml_is_empty(entry->value) && !ha_is_among(entry->key, skipped_keys)) {
             look_at_key(found, bare_key(entry->key), ha_yaml_text(entry->value, ""));
             look_at(found, entry->value, "");
         }

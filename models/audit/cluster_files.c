@@ -9,6 +9,7 @@
 #include "models/readers/merge/form_table.h"
 #include "models/readers/other_host.h"
 #include "models/text/shown_values.h"
+#include "models/text/yaml_queries.h"
 
 #define HOST_KINDS "Node|StorageClass|Host|Catalog"
 
@@ -51,8 +52,7 @@ static bool is_installer(const struct ha_yaml *doc)
 
 static struct ha_yaml *list_for(struct ha_cluster *c, const struct ha_yaml *doc)
 {
-    const char *version = ha_yaml_text(ha_yaml_get(doc, "apiVersion"), "nines/");
-    const bool is_own = strncmp(version, "nines/", strlen("nines/")) == 0;
+    const bool is_own = ha_has_own_version(doc);
 
     if (ha_yaml_is_null(doc) || ha_is_unused_object(doc)) {
         return NULL;

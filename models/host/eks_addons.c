@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "models/host/pod_changes.h"
+#include "models/text/yaml_queries.h"
 
 #define MIB (INT64_C(1) << 20)
 
@@ -82,10 +83,8 @@ const struct ha_eks_addon *ha_eks_addon_next(const struct ha_yaml *host,
 
     for (const struct ha_eks_addon *a = last != NULL ? last + 1 : addons;
          a->name != NULL; a++) {
-        for (uint32_t i = 0; i < ha_yaml_count(names); i++) {
-            if (strcmp(ha_yaml_text(names->item[i], ""), a->name) == 0) {
-                return a;
-            }
+        if (ha_list_has(names, a->name)) {
+            return a;
         }
     }
     return NULL;
@@ -93,13 +92,7 @@ const struct ha_eks_addon *ha_eks_addon_next(const struct ha_yaml *host,
 
 static bool is_installed(const struct ha_yaml *host, const struct daemonset *d)
 {
-    const struct ha_yaml *names = ha_yaml_get(host, HA_ADDONS);
-    bool is = d->addon == NULL;
-
-    for (uint32_t i = 0; !is && i < ha_yaml_count(names); i++) {
-        is = strcmp(ha_yaml_text(names->item[i], ""), d->addon) == 0;
-    }
-    return is;
+    return d->addon == NULL || ha_list_has(ha_yaml_get(host, HA_ADDONS), d->addon);
 }
 
 /* Does --pods put a DaemonSet of this name, in any namespace, on all nodes? */

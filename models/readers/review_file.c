@@ -14,6 +14,7 @@
 #include "models/text/printable.h"
 #include "models/text/shown_values.h"
 #include "models/text/short_list.h"
+#include "models/text/yaml_queries.h"
 #include "models/text/yaml_reader.h"
 
 #define COMMANDS  "compare|run|plan|fleet|sweep|trace"
@@ -26,11 +27,9 @@ constexpr uint32_t MOST_WORDS = 1000;
 /* No other kind has questions, so a misspelt kind gets the errors of a review. */
 static bool is_review(const struct ha_yaml *doc)
 {
-    const bool is_own = strncmp(ha_yaml_text(ha_yaml_get(doc, "apiVersion"), "nines/"),
-                                "nines/", strlen("nines/")) == 0;
-
-    return is_own && (ha_yaml_get(doc, "questions") != nullptr ||
-                      strcmp(ha_yaml_text_at(doc, "kind"), "Review") == 0);
+    return ha_has_own_version(doc) &&
+           (ha_yaml_get(doc, "questions") != nullptr ||
+            strcmp(ha_yaml_text_at(doc, "kind"), "Review") == 0);
 }
 
 bool ha_is_review_file(const char *path)

@@ -26,6 +26,7 @@
 #include "models/text/shown_values.h"
 #include "models/text/yaml_file.h"
 #include "models/readers/other_host.h"
+#include "models/text/yaml_queries.h"
 
 /* These kinds decide where pods can go, or hold settings for a design in another
  * file. */
@@ -163,9 +164,7 @@ static struct ha_docs cluster_of(struct sim_arena *arena, const struct file_fact
     for (uint32_t i = 0; i < file->objects->n; i++) {
         struct ha_yaml *object = file->objects->item[i];
         const char *kind = ha_yaml_text_at(object, "kind");
-        const char *version = ha_yaml_text(ha_yaml_get(object, "apiVersion"), "nines/");
-        const bool is_ours = strncmp(version, "nines/", strlen("nines/")) == 0 &&
-                             !ha_app_is_workload(object);
+        const bool is_ours = ha_has_own_version(object) && !ha_app_is_workload(object);
         const bool is_quota = !has_design && strcmp(kind, "ResourceQuota") == 0;
 
         if (is_ours || is_quota || ha_list_items(object) != NULL ||

@@ -6,6 +6,7 @@
 
 #include "models/specs/pod_resources.h"
 #include "models/text/shown_values.h"
+#include "models/text/yaml_queries.h"
 
 static bool is_best_effort(const struct ha_yaml *spec)
 {
@@ -16,12 +17,8 @@ static bool is_best_effort(const struct ha_yaml *spec)
 static bool has_class(const struct ha_yaml *term, const char *class)
 {
     const char *test = ha_yaml_text(ha_yaml_get(term, "operator"), "Exists");
-    const struct ha_yaml *values = ha_yaml_get(term, "values");
-    bool is_listed = false;
+    const bool is_listed = ha_list_has(ha_yaml_get(term, "values"), class);
 
-    for (uint32_t i = 0; i < ha_yaml_count(values); i++) {
-        is_listed |= strcmp(ha_yaml_text(values->item[i], ""), class) == 0;
-    }
     if (ha_is_among(test, "In|NotIn")) {
         return is_listed == (strcmp(test, "In") == 0);
     }

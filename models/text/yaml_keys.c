@@ -19,6 +19,7 @@
 #include <string.h>
 
 #include "models/text/yaml_helm.h"
+#include "models/text/yaml_queries.h"
 #include "sim/memory.h"
 
 #define FEW_KEYS 16 /* up to here, comparing all pairs is quicker than sorting */
@@ -30,10 +31,7 @@ static bool is_merge(const struct ha_entry *entry)
 
 static bool is_own(const struct ha_yaml *document)
 {
-    const char *version = ha_yaml_text(ha_yaml_get(document, "apiVersion"), "nines/");
-
-    return ha_yaml_get(document, "kind") != NULL &&
-           strncmp(version, "nines/", strlen("nines/")) == 0;
+    return ha_yaml_get(document, "kind") != NULL && ha_has_own_version(document);
 }
 
 /* The groups of custom resources, which may hold a user's values, have a domain. */

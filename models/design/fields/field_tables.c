@@ -12,6 +12,7 @@
 #include "models/account/risky_words.h"
 #include "models/text/printable.h"
 #include "models/text/shown_values.h"
+#include "models/text/yaml_queries.h"
 #include "sim/check.h"
 
 /* The keys beside `spec`. "nines" is that of the objects that nines makes. */
@@ -117,12 +118,6 @@ static struct verdict look_up(const struct table *table, const char *path)
     return found;
 }
 
-static bool is_empty(const struct ha_yaml *node)
-{
-    return ha_yaml_is_null(node) ||
-           (node->kind == HA_YAML_SCALAR ? node->length == 0 : node->n == 0);
-}
-
 static bool is_usual(struct sim_arena *arena, const struct ha_yaml *node,
                      struct ha_piece usual)
 {
@@ -210,7 +205,7 @@ static void visit_inner(const struct ha_field_search *search, const struct step 
         const struct ha_entry *entry = &node->entry[i];
         const bool is_known = known == NULL || ha_is_among(entry->key, known);
 
-        if (is_empty(entry->value) ||
+        if (ha_yaml_is_empty(entry->value) ||
             (is_known && entry->value->kind == HA_YAML_SCALAR)) {
             continue;
         }
@@ -227,7 +222,7 @@ static void visit_inner(const struct ha_field_search *search, const struct step 
 static void visit_entry(const struct ha_field_search *search, const struct step *above,
                         const struct ha_entry *entry)
 {
-    if (is_empty(entry->value)) {
+    if (ha_yaml_is_empty(entry->value)) {
         return;
     }
     struct step at = step_to(search->arena, above, entry);
@@ -278,7 +273,7 @@ static void visit_root(const struct ha_field_search *search, const struct step *
         const struct ha_entry *entry = &object->entry[i];
         const struct step top = {root->table, "", "", root->key};
 
-        if (!ha_is_among(entry->key, OBJECT_KEYS) && !is_empty(entry->value)) {
+        if (!ha_is_among(entry->key, OBJECT_KEYS) && !ha_yaml_is_empty(entry->value)) {
             const struct step at = step_to(search->arena, &top, entry);
 
             add_entry(search, &top, &at, entry, HA_BEARS_unknown);

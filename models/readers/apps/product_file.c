@@ -12,6 +12,7 @@
 #include "models/readers/apps/app_settings.h"
 #include "models/readers/apps/products.h"
 #include "models/text/assets.h"
+#include "models/text/yaml_queries.h"
 #include "sim/check.h"
 
 #define FOLDER        "configs/products/"
@@ -24,8 +25,7 @@
 bool ha_is_product_file(const struct ha_yaml *doc)
 {
     return strcmp(ha_yaml_text_at(doc, "kind"), "Product") == 0 &&
-           strncmp(ha_yaml_text(ha_yaml_get(doc, "apiVersion"), "nines/"), "nines/",
-                   strlen("nines/")) == 0;
+           ha_has_own_version(doc);
 }
 
 /* ---- values ---- */

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The kinds of nines that correct how manifests are read. */
-#include <string.h>
-
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/apps/products.h"
 #include "models/readers/forms/forms.h"
+#include "models/text/yaml_queries.h"
 
 bool ha_form_workloads_matches(const struct ha_yaml *doc)
 {
-    return ha_app_is(doc, "Workloads") &&
-           strncmp(ha_yaml_text(ha_yaml_get(doc, "apiVersion"), "nines/"), "nines/",
-                   strlen("nines/")) == 0;
+    return ha_app_is(doc, "Workloads") && ha_has_own_version(doc);
 }
 
 int ha_form_workloads_read(const struct ha_form_call *call, const struct ha_yaml *doc,

@@ -7,13 +7,12 @@
 
 #include "models/readers/forms/forms.h"
 #include "models/readers/input/folder.h"
+#include "models/text/yaml_queries.h"
 
 bool ha_is_regions_document(const struct ha_yaml *doc)
 {
-    const char *version = ha_yaml_text(ha_yaml_get(doc, "apiVersion"), "nines/v1");
-
     return strcmp(ha_yaml_text_at(doc, "kind"), "Regions") == 0 &&
-           strncmp(version, "nines/", strlen("nines/")) == 0;
+           ha_has_own_version(doc);
 }
 
 bool ha_is_regions_setting(const char *setting)

@@ -158,16 +158,6 @@ void ha_draft_set_version(struct ha_draft *d, const char *version)
     }
 }
 
-bool ha_list_has(const struct ha_yaml *list, const char *text)
-{
-    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
-        if (strcmp(ha_yaml_text(list->item[i], ""), text) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void ha_draft_add_name(struct ha_draft *d, struct ha_yaml *list, const char *name)
 {
     if (ha_list_has(list, name)) {

@@ -7,6 +7,7 @@
 #define HA_DRAFT_H
 
 #include "models/readers/forms/installed.h"
+#include "models/text/yaml_queries.h"
 #include "models/text/yaml_reader.h"
 
 #define HA_DRAFT_MOST_NODES 5000
@@ -65,9 +66,6 @@ void ha_draft_set_version(struct ha_draft *d, const char *version);
 
 /* Is "default", the zone of nodes without a label, the only one in the list? */
 bool ha_zones_are_unnamed(const struct ha_yaml *zones);
-
-/* Is the text among the items of a list? The list may be NULL. */
-bool ha_list_has(const struct ha_yaml *list, const char *text);
 
 /* Appends a name to a list unless it is there. */
 void ha_draft_add_name(struct ha_draft *d, struct ha_yaml *list, const char *name);

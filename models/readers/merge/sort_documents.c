@@ -22,23 +22,15 @@
 #include "models/readers/merge/form_table.h"
 #include "models/readers/merge/merge_trees.h"
 #include "models/text/input_faults.h"
+#include "models/text/shown_values.h"
 #include "models/text/suggest.h"
+#include "models/text/yaml_queries.h"
 
 static const char *const design_keys[] = {"apiVersion", "kind",    "name", "metadata",
                                           "vcluster",   "catalog", "host", "overrides"};
 
 static const char *const catalog_keys[] = {"apiVersion", "kind",    "name", "metadata",
                                            "extends",    "entries", NULL};
-
-static struct ha_yaml *value_of(const struct ha_yaml *map, const char *key)
-{
-    for (uint32_t i = 0; map->kind == HA_YAML_MAP && i < map->n; i++) {
-        if (strcmp(map->entry[i].key, key) == 0) {
-            return map->entry[i].value;
-        }
-    }
-    return NULL;
-}
 
 static int check_version(const struct ha_yaml *doc, struct sim_err *err)
 {
@@ -119,7 +111,7 @@ static int add_values_file(struct ha_merge *m, const struct ha_yaml *values,
 static int add_catalog(struct ha_merge *m, const struct ha_yaml *doc,
                        struct sim_err *err)
 {
-    struct ha_yaml *entries = value_of(doc, "entries");
+    struct ha_yaml *entries = ha_yaml_value_of(doc, "entries");
     const struct ha_yaml *base = ha_yaml_get(doc, "extends");
     int code = check_keys(doc, "kind: Catalog", catalog_keys,
                           sizeof(catalog_keys) / sizeof(catalog_keys[0]), err);
@@ -136,10 +128,10 @@ static int add_catalog(struct ha_merge *m, const struct ha_yaml *doc,
 static int add_design(struct ha_merge *m, const struct ha_yaml *doc, const char *path,
                       struct sim_err *err)
 {
-    struct ha_yaml *catalog = value_of(doc, "catalog");
-    struct ha_yaml *overrides = value_of(doc, "overrides");
+    struct ha_yaml *catalog = ha_yaml_value_of(doc, "catalog");
+    struct ha_yaml *overrides = ha_yaml_value_of(doc, "overrides");
     const struct ha_yaml *values = ha_yaml_get(doc, "vcluster");
-    struct ha_yaml *host = value_of(doc, "host");
+    struct ha_yaml *host = ha_yaml_value_of(doc, "host");
     int code = check_keys(doc, "kind: Design", design_keys,
                           sizeof(design_keys) / sizeof(design_keys[0]), err);
 
@@ -183,16 +175,13 @@ static int add_object(struct ha_merge *m, struct ha_yaml *object, const char *pa
 /* The kinds that nines defines itself. */
 static bool is_own_kind(const char *kind)
 {
-    return strcmp(kind, "Host") == 0 || strcmp(kind, "Catalog") == 0 ||
-           strcmp(kind, "Design") == 0 || strcmp(kind, "ControlPlane") == 0;
+    return ha_is_among(kind, "Host|Catalog|Design|ControlPlane");
 }
 
 /* An object of a Kubernetes API group: nines/v1 and a missing apiVersion are not. */
 static bool is_object(const struct ha_yaml *doc, const char *kind)
 {
-    const char *version = ha_yaml_text(ha_yaml_get(doc, "apiVersion"), "nines/v1");
-
-    return !is_own_kind(kind) && strncmp(version, "nines/", strlen("nines/")) != 0;
+    return !is_own_kind(kind) && !ha_has_own_version(doc);
 }
 
 static int read_form(struct ha_merge *m, const struct ha_form *form,
@@ -209,7 +198,7 @@ static int read_form(struct ha_merge *m, const struct ha_form *form,
 static int add_list(struct ha_merge *m, const struct ha_yaml *doc, const char *kind,
                     const char *path, struct sim_err *err)
 {
-    struct ha_yaml *items = value_of(doc, "items");
+    struct ha_yaml *items = ha_yaml_value_of(doc, "items");
     int code = 0;
 
     if (items == NULL || items->kind != HA_YAML_LIST) {
@@ -306,8 +295,7 @@ static int add_document(struct ha_merge *m, struct ha_yaml *doc, const char *pat
     if (kind_node == NULL) {
         return add_values_file(m, doc, path, err);
     }
-    if (strcmp(kind, "List") == 0 || strcmp(kind, "NodeList") == 0 ||
-        strcmp(kind, "StorageClassList") == 0) {
+    if (ha_is_among(kind, "List|NodeList|StorageClassList")) {
         return add_list(m, doc, kind, path, err);
     }
     if (strcmp(kind, "Node") == 0 || strcmp(kind, "StorageClass") == 0 ||

@@ -20,16 +20,7 @@
 #include "models/text/shown_values.h"
 #include "models/text/suggest.h"
 #include "models/text/yaml_helm.h"
-
-static struct ha_yaml *value_of(const struct ha_yaml *map, const char *key)
-{
-    for (uint32_t i = 0; map->kind == HA_YAML_MAP && i < map->n; i++) {
-        if (strcmp(map->entry[i].key, key) == 0) {
-            return map->entry[i].value;
-        }
-    }
-    return NULL;
-}
+#include "models/text/yaml_queries.h"
 
 /* The document without apiVersion, kind and metadata. Entries keep their places. */
 static struct ha_yaml *without_header(struct sim_arena *arena,
@@ -147,7 +138,7 @@ int ha_layers_add_host(struct ha_layers *l, struct ha_yaml *host, struct sim_err
     if (code != 0 || ha_yaml_is_null(host)) {
         return code;
     }
-    overrides = value_of(host, "overrides");
+    overrides = ha_yaml_value_of(host, "overrides");
     if (overrides != NULL) {
         ha_yaml_append(l->arena, l->overrides, overrides);
     }
