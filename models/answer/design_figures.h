@@ -215,6 +215,16 @@ struct ha_more_members {
     } domain[HA_MOST_NAMED_DOMAINS];
 };
 
+static inline bool ha_members_lack_price(const struct ha_more_members *more)
+{
+    for (uint32_t i = 0; i < more->n; i++) {
+        if (!more->domain[i].has_price) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct ha_price {
     bool is_known;
     double usd_month;         /* as the table has it */

@@ -130,8 +130,8 @@ struct ha_node_outage {
 struct ha_spare_facts {
     uint32_t n_nodes; /* 0 if the user has not asked for such a cluster */
     bool is_only_node, has_spare, is_growing;
-    bool
-        has_stops; /* True if that failure may take a tenant down, even with a spare. */
+    /* True if that failure may take a tenant down, even with a spare. */
+    bool has_stops;
     struct ha_node_loss failure;
     struct ha_priced_nodes needed; /* for that failure */
 };

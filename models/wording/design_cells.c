@@ -257,16 +257,6 @@ static struct ha_table_cell writes_cell(const struct ha_rescue_figures *rescue)
     return rescue->is_asked || rescue->risks_writes ? cell : plain("-");
 }
 
-static bool lacks_price(const struct ha_more_members *more)
-{
-    for (uint32_t i = 0; i < more->n; i++) {
-        if (!more->domain[i].has_price) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* What has no price follows the price, and gets a second line on a slide. Further sites
  * belong to the cluster's cost, if that has a column. */
 static struct ha_table_cell cost_cell(struct sim_arena *arena,
@@ -283,7 +273,8 @@ static struct ha_table_cell cost_cell(struct sim_arena *arena,
     if (price.n_more_sites > 0 && is_cluster == table->clusters_differ) {
         more = ha_agreeing(price.n_more_sites, "+ 1 site",
                            TEXT("+ %u more sites", price.n_more_sites));
-    } else if (lacks_price(&price.members) && is_cluster == table->clusters_differ) {
+    } else if (ha_members_lack_price(&price.members) &&
+               is_cluster == table->clusters_differ) {
         more = "+ hardware";
     }
     if (price.needs_licence && !table->all_need_licence && !is_cluster) {

@@ -79,10 +79,5 @@ bool ha_adds_unpriced_hardware(const struct ha_target *from, const struct ha_tar
 {
     const struct ha_more_members more = ha_added_members(&from->design, &to->design);
 
-    for (uint32_t i = 0; i < more.n; i++) {
-        if (!more.domain[i].has_price) {
-            return true;
-        }
-    }
-    return ha_adds_unpriced_site(from, to);
+    return ha_members_lack_price(&more) || ha_adds_unpriced_site(from, to);
 }

@@ -257,7 +257,7 @@ struct ha_alternative_facts ha_close_alternative(const struct ha_capacity_decisi
         .load = ha_close_load(d->arena, c, NULL, false),
         .lacking =
             ha_close_load(d->arena, row->lacking, row->point, row->schedule.has_months),
-        .cluster = ha_cluster_facts_of(d->arena, c->pools, &row->size),
+        .cluster = ha_cluster_for_load(d->arena, c->pools, &row->size, c),
         .purpose = purpose_of(d, row),
         .nodes = ha_counted_nodes(row, &row->size),
         .start = ha_counted_nodes(row, &row->schedule.period->size),
@@ -273,7 +273,6 @@ struct ha_alternative_facts ha_close_alternative(const struct ha_capacity_decisi
         .eviction = row->size.eviction,
         .waiting = waiting_of(d->arena, row)};
 
-    out.cluster.is_tolerant &= !c->splits_quorum;
     if (d->question.ask == HA_ASK_ENOUGH && row->lacking != NULL) {
         out.cluster.is_tolerant = false;
         out.cluster.short_of_key = row->lacking->today.short_of_key;

@@ -168,9 +168,8 @@ static void close_order(const struct closer *k)
         f->deciding = f->growth->deciding;
     }
     f->orders_now = d->order != NULL;
-    f->order = ha_cluster_facts_of(k->arena, ha_row_to_run(d)->c->pools,
-                                   keeps_type ? ha_capacity_least(now) : d->order);
-    f->order.is_tolerant &= !now->splits_quorum;
+    f->order = ha_cluster_for_load(k->arena, ha_row_to_run(d)->c->pools,
+                                   keeps_type ? ha_capacity_least(now) : d->order, now);
     f->saving = ha_cluster_facts_of(k->arena, d->focus->c->pools, d->saving);
     if (d->saving != NULL) {
         f->shrinking = ha_close_saving(d);

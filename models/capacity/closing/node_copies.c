@@ -118,6 +118,17 @@ struct ha_cluster_facts ha_cluster_facts_of(struct sim_arena *arena,
     return cluster;
 }
 
+struct ha_cluster_facts ha_cluster_for_load(struct sim_arena *arena,
+                                            const struct ha_pools *all,
+                                            const struct ha_nodes_needed *size,
+                                            const struct ha_capacity *load)
+{
+    struct ha_cluster_facts cluster = ha_cluster_facts_of(arena, all, size);
+
+    cluster.is_tolerant &= !load->splits_quorum;
+    return cluster;
+}
+
 /* ---- failures and stages ---- */
 
 struct ha_node_loss ha_limiting_failure(const struct ha_capacity *c,

@@ -38,6 +38,13 @@ struct ha_cluster_facts ha_cluster_facts_of(struct sim_arena *arena,
                                             const struct ha_pools *all,
                                             const struct ha_nodes_needed *size);
 
+/* The same for a size that an answer proposes for a load. It is not tolerant if two
+ * zones split a quorum of that load, because it was sized only for a node failure. */
+struct ha_cluster_facts ha_cluster_for_load(struct sim_arena *arena,
+                                            const struct ha_pools *all,
+                                            const struct ha_nodes_needed *size,
+                                            const struct ha_capacity *load);
+
 /* Returns the failure of a reserve, or a drain if only that needs the pool's count. */
 struct ha_node_loss ha_limiting_failure(const struct ha_capacity *c,
                                         enum ha_reserve reserve, uint32_t pool);

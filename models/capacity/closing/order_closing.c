@@ -248,8 +248,7 @@ static void close_periods(struct ha_schedule_facts *out, struct sim_arena *arena
         period[i] = (struct ha_period_facts){
             .from = s->has_months ? p->month : p->load->n_tenants,
             .is_order = p->is_order,
-            .cluster = ha_cluster_facts_of(arena, row->c->pools, &p->size)};
-        period[i].cluster.is_tolerant &= !p->load->splits_quorum;
+            .cluster = ha_cluster_for_load(arena, row->c->pools, &p->size, p->load)};
     }
     out->has_months = s->has_months;
     out->n_periods = s->n;

@@ -363,7 +363,7 @@ static struct ha_capacity_evidence gather_evidence(const struct ha_capacity_deci
         .is_load_unknown = d->focus->c->is_load_unknown};
 
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
-        e.has_count |= row->size.is_enough && !row->c->splits_quorum;
+        e.has_count |= ha_size_suffices(row->c, &row->size);
         if (!row->variant->is_implied) {
             e.has_shortage |= has_shortage(row->variant, d->question.is_growing);
             e.conditions |= ha_find_conditions(d->arena, row->variant,

@@ -112,7 +112,7 @@ void ha_priority_decide(struct ha_higher_priority *p, struct sim_arena *arena,
         e.n_needed[k] = ha_counted_part(p->row, ha_capacity_advised(p->load[k])).n;
         e.n_planned[k] = ha_lasting_nodes(p->load[k], HA_ALL_POOLS);
     }
-    e.still_fails = !p->load[1]->order.is_enough || p->load[1]->splits_quorum ||
+    e.still_fails = !ha_size_suffices(p->load[1], &p->load[1]->order) ||
                     ha_capacity_top(p->load[1]) != d->aim;
     p->role = ha_priority_judge(e);
     for (int k = 0; k < 2; k++) {

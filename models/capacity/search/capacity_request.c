@@ -117,6 +117,11 @@ enum ha_reserve ha_capacity_top(const struct ha_capacity *c)
     return c->today.aim < HA_RESERVE_ZONE ? c->today.aim : ha_capacity_widest(c);
 }
 
+bool ha_size_suffices(const struct ha_capacity *c, const struct ha_nodes_needed *size)
+{
+    return size->is_enough && !c->splits_quorum;
+}
+
 uint32_t ha_capacity_step(const struct ha_capacity *c, uint32_t pool)
 {
     return ha_capacity_top(c) == HA_RESERVE_ZONE

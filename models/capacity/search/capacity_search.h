@@ -199,6 +199,11 @@ enum ha_reserve ha_capacity_widest(const struct ha_capacity *capacity);
  * or no number of nodes would help. */
 enum ha_reserve ha_capacity_top(const struct ha_capacity *capacity);
 
+/* Is a size enough for what was asked? No size is if two zones split a quorum, although
+ * it may be enough for the reserve of ha_capacity_top. */
+bool ha_size_suffices(const struct ha_capacity *capacity,
+                      const struct ha_nodes_needed *size);
+
 /* Returns the nodes by which a pool's count for that reserve rises at a time. */
 uint32_t ha_capacity_step(const struct ha_capacity *capacity, uint32_t pool);
 
