@@ -6,7 +6,7 @@
 #include "models/audit/audit.h"
 #include "plots/draw_charts.h"
 
-/* Draws both for a page, as plot_chart_svg does. */
+/* Draws both for a page, as plot_subjects_svg does. */
 [[nodiscard]] int plot_audit_pictures(const struct ha_audit *audit,
                                       struct sim_arena *arena,
                                       struct plot_picture *ranking,

@@ -14,7 +14,6 @@
 #include "cli/console/command_line.h"
 #include "cli/console/signals.h"
 #include "models/text/short_list.h"
-#include "models/text/suggest.h"
 #include "plots/deck_files.h"
 
 /* ---- the shared flags ---- */

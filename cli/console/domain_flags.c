@@ -12,7 +12,6 @@
 #include "models/design/outside/zone_traffic.h"
 #include "models/host/domain_labels.h"
 #include "models/host/domains.h"
-#include "models/text/number_text.h"
 
 #define EXAMPLES "--domain hypervisor=2 or --domain rack=topology.rook.io/rack"
 

@@ -25,7 +25,8 @@ static bool compares(const struct ha_design_question *q)
 
 /* ---- ranks ---- */
 
-int ha_availability_decimals(const struct ha_closed_answer *a)
+/* Returns the decimals of an availability that show two digits of any downtime. */
+static int availability_decimals(const struct ha_closed_answer *a)
 {
     double n = 1;
 
@@ -325,7 +326,7 @@ struct ha_design_table ha_rank_columns(const struct ha_closed_answer *a)
     struct ha_design_table t = a->table;
 
     SIM_CHECK(a->n_rows > 0 && t.rank[HA_COLUMN_DOWNTIME] == HA_RANK_ABSENT);
-    t.n_decimals = ha_availability_decimals(a);
+    t.n_decimals = availability_decimals(a);
     rank_sizes(&t);
     rank_figures(a, &t);
     rank_objectives(a, &t);

@@ -8,9 +8,6 @@
 /* Returns the answer's table with its ranks, its marks and its decimals. */
 struct ha_design_table ha_rank_columns(const struct ha_closed_answer *a);
 
-/* Returns the decimals of an availability that show two digits of any downtime. */
-int ha_availability_decimals(const struct ha_closed_answer *a);
-
 /* Describes a medium in its own unit, such as characters or pixels. */
 struct ha_table_space {
     double width[HA_N_COLUMNS][HA_N_FORMS]; /* The width for HA_FORM_NONE is 0. */

@@ -6,7 +6,6 @@
 #include <math.h>
 
 #include "models/design/rates/failure_terms.h"
-#include "sim/model.h"
 
 /* More frequent outages are joined into fewer and longer ones. */
 constexpr double LEAST_MTBF_S = 3600;

@@ -299,7 +299,6 @@ struct ha_seats ha_seating_count(const struct ha_seating *s,
     return (struct ha_seats){.n_nodes = zones.n_nodes,
                              .n_zones = zones.n,
                              .n_nodes_now = zones.n_nodes_now,
-                             .n_zones_now = zones.n_now,
                              .n_most = zones.most_nodes,
                              .n_even = zones.least_nodes * zones.n + zones.n_larger};
 }

@@ -68,8 +68,8 @@ struct ha_units ha_units_of(const struct ha_seating *seating,
 /* The same for nodes and zones. */
 struct ha_seats {
     uint32_t n_nodes, n_zones;
-    uint32_t n_nodes_now, n_zones_now; /* without those that an autoscaler can add */
-    uint32_t n_most;                   /* in one zone */
+    uint32_t n_nodes_now; /* without those that an autoscaler can add */
+    uint32_t n_most;      /* in one zone */
     uint32_t n_even; /* pods that fit with one a node, and evenly over these zones */
 };
 

@@ -66,9 +66,10 @@ bool ha_lint_miscounts(const struct ha_lint_pods *pods, uint32_t at)
            !ha_labels_is_unused(pods->lint->arena, pods->lint->design, written);
 }
 
-uint32_t ha_lint_crowding_of(const struct ha_lint_pods *pods, struct ha_level level)
+uint32_t ha_lint_crowding(const struct ha_lint_pods *pods, const char *key)
 {
     const struct ha_workload *w = pods->workload;
+    const struct ha_level level = level_of(key);
 
     if (w->replicas < 2 || w->node != NULL) {
         return 0;
@@ -83,11 +84,6 @@ uint32_t ha_lint_crowding_of(const struct ha_lint_pods *pods, struct ha_level le
     const uint32_t most = ha_most_together(pods, level, w->replicas);
 
     return most > even ? most : 0;
-}
-
-uint32_t ha_lint_crowding(const struct ha_lint_pods *pods, const char *key)
-{
-    return ha_lint_crowding_of(pods, level_of(key));
 }
 
 bool ha_lint_cares_for_domain(const struct ha_lint_pods *pods, uint32_t d)

@@ -14,9 +14,6 @@ bool ha_lint_miscounts(const struct ha_lint_pods *pods, uint32_t at);
  * more than in an even spread. */
 uint32_t ha_lint_crowding(const struct ha_lint_pods *pods, const char *key);
 
-/* The same for the units of any level, such as the members of a failure domain. */
-uint32_t ha_lint_crowding_of(const struct ha_lint_pods *pods, struct ha_level level);
-
 /* Is a failure of this domain one that the user expects, and that hurts these pods? */
 bool ha_lint_cares_for_domain(const struct ha_lint_pods *pods, uint32_t domain);
 

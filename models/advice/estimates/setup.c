@@ -21,7 +21,6 @@
 #include "models/design/design_host.h"
 #include "models/design/services/service_needs.h"
 #include "models/drills/outside_losses.h"
-#include "models/host/host.h"
 #include "models/lint/migration.h"
 #include "models/readers/trees/etcd_sample.h"
 #include "models/variants/shared_store.h"

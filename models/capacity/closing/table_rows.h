@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Lists what each row of the table of nodes is about. table_cells.h closes them. */
+/* Lists what each row of the table of nodes is about. table_cells.c closes them. */
 #ifndef HA_TABLE_ROWS_H
 #define HA_TABLE_ROWS_H
 

@@ -3,8 +3,6 @@
  * the host and the catalogue. */
 #include "models/readers/build/build.h"
 
-#include <stdio.h>
-
 #include "models/design/pods/label_checks.h"
 #include "models/design/pods/large_pods.h"
 #include "models/readers/build/bound_volumes.h"

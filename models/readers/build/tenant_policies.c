@@ -20,7 +20,6 @@
 #include "models/readers/build/budgets_beside.h"
 #include "models/readers/build/build.h"
 #include "models/readers/build/pod_admission.h"
-#include "models/readers/merge/application_input.h"
 #include "models/specs/pod_resources.h"
 
 /* ---- which objects count ---- */

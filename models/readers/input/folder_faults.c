@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-#include "models/readers/input/design_request.h"
 #include "models/readers/input/flux_variables.h"
 #include "models/text/source_line.h"
 

@@ -17,7 +17,6 @@
 #include "models/readers/merge/merge_state.h"
 #include "models/text/input_faults.h"
 #include "models/text/shown_values.h"
-#include "models/text/yaml_reader.h"
 
 /* Beside Nodes and without workloads, pods are the load under a vCluster. */
 void ha_application_adopt_pods(struct ha_merge *m)

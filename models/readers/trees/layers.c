@@ -19,7 +19,6 @@
 #include "models/text/input_faults.h"
 #include "models/text/shown_values.h"
 #include "models/text/suggest.h"
-#include "models/text/yaml_helm.h"
 #include "models/text/yaml_queries.h"
 
 /* The document without apiVersion, kind and metadata. Entries keep their places. */
