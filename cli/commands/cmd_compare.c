@@ -113,6 +113,17 @@ static struct ha_review *review_all(const struct cli_asked_designs *a,
     return review;
 }
 
+static bool asks_for_figures(const struct cli_asked_designs *a)
+{
+    const struct cli_effort *q = &a->effort;
+    const bool writes_more = a->charts != NULL || a->page != NULL || a->fix.wants_fix;
+    const bool has_requirement = q->slo.is_asked ||
+                                 ha_names_failure(q->survive.tolerance) ||
+                                 q->rto_text != NULL || q->rpo_text != NULL;
+
+    return !cli_outputs_are_short(&a->outputs) || writes_more || has_requirement;
+}
+
 /* Returns CLI_PARSED unless the models are equal, and no figure is asked for. */
 static int answer_equal(struct cli_asked_designs *a, const struct ha_comparison *c,
                         const struct ha_review *review)
@@ -122,10 +133,7 @@ static int answer_equal(struct cli_asked_designs *a, const struct ha_comparison 
     struct cli_equal_answer answer = {.is_gate = q->fail_on == CLI_FAIL_ON_WORSE};
     struct sim_err err;
 
-    if (review == NULL || c->n_targets != 2 || !cli_outputs_are_short(&a->outputs) ||
-        a->charts != NULL || a->page != NULL || a->fix.wants_fix || q->slo.is_asked ||
-        ha_names_failure(q->survive.tolerance) || q->rto_text != NULL ||
-        q->rpo_text != NULL ||
+    if (review == NULL || c->n_targets != 2 || asks_for_figures(a) ||
         !ha_judge_equal(&review[now], &c->target[1 - now], &c->target[now],
                         &answer.change)) {
         return CLI_PARSED;

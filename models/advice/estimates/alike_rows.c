@@ -83,11 +83,13 @@ static bool has_figure(const struct ha_advice_row *row, uint32_t n, uint32_t i,
                        uint32_t start)
 {
     const bool is_last = i + 1 == n || row[i + 1].written != row[i].written;
+    const bool is_listed = row[i].written == start || ha_is_named_file(&row[i]) ||
+                           (is_last && row[i].standing != HA_REPLACED);
+    const bool has_interval =
+        row[i].downtime_s.low > 0 && row[i].downtime_s.low < row[i].downtime_s.high;
 
-    return (row[i].written == start || ha_is_named_file(&row[i]) ||
-            (is_last && row[i].standing != HA_REPLACED)) &&
-           !row[i].is_unreliable && row[i].finding.target->has_design &&
-           row[i].downtime_s.low > 0 && row[i].downtime_s.low < row[i].downtime_s.high;
+    return is_listed && has_interval && !row[i].is_unreliable &&
+           row[i].finding.target->has_design;
 }
 
 /* Does the table print the own figure of row i? */

@@ -50,13 +50,17 @@ static void check_constraint(struct ha_lint *lint, const struct ha_lint_pods *po
     struct ha_level level;
     const bool is_known = ha_level_of_key(&lint->design->host, key, &level);
     const bool is_node = level.kind == HA_LEVEL_NODE;
+    const bool surges = !w->is_statefulset && w->max_surge > 0 && !pods->is_dns;
+    const bool is_spread = is_known && ha_yaml_get(item, "whenUnsatisfiable") != NULL;
+    const bool counts_by_revision =
+        ha_workload_revision_key(w) != NULL &&
+        ha_yaml_count(ha_yaml_get(item, "matchLabelKeys")) > 0;
 
     (void)what;
-    if (w->is_statefulset || w->max_surge == 0 || pods->is_dns ||
-        ha_yaml_get(item, "whenUnsatisfiable") == NULL || !is_known ||
-        (ha_workload_revision_key(w) != NULL &&
-         ha_yaml_count(ha_yaml_get(item, "matchLabelKeys")) > 0) ||
-        ha_lint_is_apart(pods, key) || ha_seating_repels_more(lint->seating, w)) {
+    if (!surges || !is_spread || counts_by_revision) {
+        return;
+    }
+    if (ha_lint_is_apart(pods, key) || ha_seating_repels_more(lint->seating, w)) {
         return;
     }
     const uint32_t n = ha_units_of(lint->seating, w, level).n;

@@ -70,16 +70,27 @@ static bool allows_unknown(const struct ha_merge *m)
     return m->facts.release.is_rendered || is_newer_than_table(m);
 }
 
+/* Are these values in the layout from before 0.20? A new key rules that out. */
+static bool are_old_values(const struct ha_merge *m, const struct ha_yaml *values)
+{
+    const int minor = named_minor(m);
+
+    if (minor >= HA_CHART_OLDEST || ha_has_new_keys(values)) {
+        return false;
+    }
+    if (m->facts.release.has_old_layout) {
+        return true;
+    }
+    return !ha_has_new_keys(m->layers.values) &&
+           (minor > 0 || ha_is_old_layout(values));
+}
+
 int ha_layers_check_values(struct ha_merge *m, const struct ha_yaml *values,
                            struct sim_err *err)
 {
-    const int minor = named_minor(m);
     const bool is_map = values != NULL && values->kind == HA_YAML_MAP;
 
-    if (is_map && minor < HA_CHART_OLDEST && !ha_has_new_keys(values) &&
-        (m->facts.release.has_old_layout ||
-         (!ha_has_new_keys(m->layers.values) &&
-          (minor > 0 || ha_is_old_layout(values))))) {
+    if (is_map && are_old_values(m, values)) {
         m->facts.release.has_old_layout = true;
         return 0;
     }
