@@ -20,15 +20,16 @@
 #include "models/host/live_pods.h"
 #include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_objects.h"
+#include "models/readers/forms/installed.h"
 #include "models/readers/input/folder.h"
 #include "models/readers/merge/form_table.h"
 #include "models/readers/forms/known_kinds.h"
 #include "models/text/shown_values.h"
 #include "models/text/source_line.h"
 #include "models/text/yaml_file.h"
+#include "models/text/yaml_queries.h"
 
-#define INSTALLER_GROUPS "cluster.x-k8s.io/|k0s.k0sproject.io/|kamaji.clastix.io/"
-#define FLUX_PATCHES     "patches|patchesStrategicMerge|patchesJson6902|components"
+#define FLUX_PATCHES "patches|patchesStrategicMerge|patchesJson6902|components"
 
 enum design_sort { APPLICATION, IN_PODS, ON_MACHINES, N_DESIGN_SORTS };
 
@@ -263,8 +264,8 @@ static enum ha_bearing bearing_by_kind(struct scene *s, const struct ha_yaml *ob
 static enum ha_bearing bearing_of(struct scene *s, const struct ha_yaml *object,
                                   bool is_apart)
 {
-    const char *version = ha_yaml_text(ha_yaml_get(object, "apiVersion"), "nines/");
-    const bool is_ours = strncmp(version, "nines/", strlen("nines/")) == 0;
+    const char *version = ha_yaml_text_at(object, "apiVersion");
+    const bool is_ours = ha_has_own_version(object);
 
     if (ha_yaml_get(object, "kind") == nullptr || (is_apart && is_ours)) {
         return bearing_of_kindless(s, object, is_apart);
@@ -272,7 +273,7 @@ static enum ha_bearing bearing_of(struct scene *s, const struct ha_yaml *object,
     if (is_ours || ha_form_rendered_chart_matches(object)) {
         return HA_BEARS_acts;
     }
-    if (s->input->has_installer && ha_has_any(version, INSTALLER_GROUPS)) {
+    if (s->input->has_installer && ha_belongs_to_installer(object)) {
         return HA_BEARS_looked_up;
     }
     const bool has_form = ha_form_of(object) != nullptr;

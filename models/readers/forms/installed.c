@@ -16,6 +16,15 @@ void ha_installed_add(const struct ha_form_call *call, const struct ha_yaml *doc
         .doc = doc, .path = call->path, .name = name, .read = read};
 }
 
+bool ha_belongs_to_installer(const struct ha_yaml *object)
+{
+    const char *version = ha_yaml_text_at(object, "apiVersion");
+
+    return strstr(version, "cluster.x-k8s.io/") != NULL ||
+           strstr(version, "k0s.k0sproject.io/") != NULL ||
+           strstr(version, "kamaji.clastix.io/") != NULL;
+}
+
 #define MOST_NAMED 60 /* characters of the names of variables in the note */
 
 /* Appends the variables that the copy has filled in. The recursion is bounded by the

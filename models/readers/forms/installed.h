@@ -34,6 +34,10 @@ void ha_installed_add(const struct ha_form_call *call, const struct ha_yaml *doc
                       const char *name, ha_installed_reader *read,
                       struct ha_form_result *out);
 
+/* Does the object's API group make it a part of an installer's cluster, in whichever
+ * file it is? */
+bool ha_belongs_to_installer(const struct ha_yaml *object);
+
 /* A copy with the default in place of each ${NAME:-default}. A note names them. */
 const struct ha_yaml *ha_installed_fill(struct sim_arena *arena,
                                         const struct ha_yaml *tree,

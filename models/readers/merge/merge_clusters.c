@@ -9,22 +9,6 @@
 #include "models/readers/merge/manifest_parts.h"
 #include "models/readers/merge/merge_trees.h"
 
-/* Objects of these API groups belong to the cluster, in whichever file they are. */
-static const char *const own_groups[] = {"cluster.x-k8s.io/", "k0s.k0sproject.io/",
-                                         "kamaji.clastix.io/"};
-
-static bool belongs(const struct ha_yaml *object)
-{
-    const char *version = ha_yaml_text(ha_yaml_get(object, "apiVersion"), "");
-
-    for (size_t i = 0; i < sizeof(own_groups) / sizeof(own_groups[0]); i++) {
-        if (strstr(version, own_groups[i]) != NULL) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Takes the objects that belong to the clusters out of the manifests. */
 static const struct ha_yaml *take_others(struct ha_merge *m)
 {
@@ -34,7 +18,8 @@ static const struct ha_yaml *take_others(struct ha_merge *m)
     for (uint32_t i = 0; i < m->layers.manifests->n; i++) {
         struct ha_yaml *object = m->layers.manifests->item[i];
 
-        ha_yaml_append(m->arena, belongs(object) ? others : rest, object);
+        ha_yaml_append(m->arena, ha_belongs_to_installer(object) ? others : rest,
+                       object);
     }
     m->layers.manifests = rest;
     return others;
