@@ -538,15 +538,35 @@ static int study_priority(struct cli_capacity *q, const struct ha_alternative *r
     return rc;
 }
 
+/* Studies all variants for one failure. That is a node failure if their studies show
+ * that each of them has too few zones for its quorum. */
+static int study_variants(struct cli_capacity *q, struct sim_err *err)
+{
+    struct ha_fleet_variant *const first = q->answer.question.variant;
+    struct ha_fleet_variant *const end = first + q->answer.question.n_variants;
+    bool is_for_zone = !ha_may_all_split_quorum(&q->answer.question);
+    int rc = cli_study_unchanged(q, err);
+
+    for (struct ha_fleet_variant *v; rc == 0 && (v = next_variant(q)) != NULL;) {
+        v->request.has_zone_rival = is_for_zone;
+        rc = study_variant(q, v, q->flags->is_range || q->wants_growth, err);
+        is_for_zone |= v->n > 0 && !ha_fleet_largest(v)->capacity.splits_quorum;
+        for (v = first; v < end && is_for_zone; v++) {
+            if (v->n > 0 && ha_fleet_largest(v)->capacity.splits_quorum) {
+                release_cases(v);
+                v->c = NULL;
+                v->growth = NULL;
+            }
+        }
+    }
+    return rc;
+}
+
 int cli_capacity_decide(struct cli_capacity *q, struct sim_err *err)
 {
-    int rc = cli_study_unchanged(q, err);
+    int rc = study_variants(q, err);
     struct ha_capacity_question all = q->answer.question;
 
-    for (uint32_t i = 0; rc == 0 && i < all.n_variants; i++) {
-        rc = study_variant(q, next_variant(q), q->flags->is_range || q->wants_growth,
-                           err);
-    }
     if (cli_is_stopped()) { /* the best alternative may be missing */
         all.ask = HA_ASK_COUNTS;
         all.is_growing = false;

@@ -157,5 +157,9 @@ void ha_claim_node_outage(struct ha_claims *list)
         t.where = defies_nodes(&t) ? HA_OUTAGE_DESPITE_NODES : HA_OUTAGE_DESPITE_ROOM;
         t.with = ha_name_unless_told(f, o->of);
         ha_claim_outage_despite_room(list, o->of->row, t)->place = place_of(o);
+    } else if (f->n_compared > 1 && t.cause.kind == HA_DOWN_TWO_ZONES) {
+        /* The rows are sized for a node failure, and may show no other count. */
+        ha_claim_zones_fall_short(list, o->of->row,
+                                  (struct ha_weakness_terms){.cause = t.cause});
     }
 }

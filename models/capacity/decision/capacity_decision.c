@@ -31,6 +31,16 @@ static enum ha_reserve aim_of(const struct ha_capacity *c)
     return c->is_single_server || c->splits_quorum ? ha_capacity_top(c) : c->today.aim;
 }
 
+bool ha_may_all_split_quorum(const struct ha_capacity_question *q)
+{
+    for (uint32_t i = 0; i < q->n_variants && q->n_variants > 1; i++) {
+        if (q->variant[i].target->design.host.n_zones != 2) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Adds the row for one case of a variant. */
 static void add_row(struct ha_capacity_decision *d, const char *name, double number,
                     const struct ha_fleet_variant *v, const struct ha_fleet_case *c)

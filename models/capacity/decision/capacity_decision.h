@@ -64,6 +64,9 @@ struct ha_capacity_decision {
     const struct ha_alternative *planned;
 };
 
+/* Returns false if, of several variants, one does not have two zones. */
+bool ha_may_all_split_quorum(const struct ha_capacity_question *question);
+
 /* Decides a question whose variants are studied; the first must have a case. The result
  * lives in the arena, and points into the variants. It places and drills nothing. */
 struct ha_capacity_decision *ha_capacity_decide(struct sim_arena *arena,

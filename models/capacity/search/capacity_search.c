@@ -338,7 +338,7 @@ int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
     out->has_dump = request->target->design.host.load.is_placed;
     out->is_single_server = !out->is_load_unknown && is_single_server(fleet, today);
     out->splits_quorum =
-        !request->is_alternative && ha_splits_quorum(fleet, &today->standing);
+        !request->has_zone_rival && ha_splits_quorum(fleet, &today->standing);
     if (request->before != NULL) {
         memcpy(out->limit, request->before->limit, sizeof(out->limit));
     }

@@ -46,6 +46,9 @@ struct ha_capacity_request {
     const struct ha_capacity *guide;
     /* True if the cluster is one of several alternatives, and need not exist yet. */
     bool is_alternative;
+    /* True if another alternative is sized for a zone outage. So that the counts can be
+     * compared, this one then is too, even if it has too few zones for its quorum. */
+    bool has_zone_rival;
     /* True if only the first screen of a monthly growth is shown. The counts of a month
      * without a row are then not drilled, because nobody would see their "*". */
     bool is_brief;
