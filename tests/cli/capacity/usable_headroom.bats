@@ -19,10 +19,10 @@ setup() {
    resources: {requests: {cpu: 1, memory: 1Gi}}, volumeMounts: [{name: v, mountPath: /v}]}]}}}}
 EOF
     # A node holds 3 pods. So two nodes could run 6 tenants, but not 9.
-    nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 9
+    nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 9 "$local_disks"
     expect_code 3
     says "to have partial headroom for a zone outage. The headroom excludes"
-    nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 6
+    nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 6 "$local_disks"
     says "to have headroom for a zone outage."
     nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 9 --survive none
     expect_code 0
@@ -41,6 +41,20 @@ EOF
         fleet "${cluster[@]}" --usage 90% --tenants 1
     answers 3 '.decision.order.nodes == .sizes[0].capacity.node_loss.nodes' \
         fleet configs/designs/guide-corrected.yaml --node-type m5.xlarge --zones 2 --tenants 5 "${quick[@]}"
+}
+
+@test "a what-if orders no nodes for a zone outage that none of its rows could tolerate" {
+    local fleet=(fleet configs/designs/guide-corrected.yaml --nodes 4 --node-type m5.xlarge --tenants 12 "${quick[@]}")
+
+    # The load needs 9 nodes for a node failure, and 10 for headroom in one of two zones.
+    for what_if in "" --node-sizes=m5.2xlarge --vary=nodeType=m5.xlarge,m5.2xlarge; do
+        answers 3 '.decision.order.nodes == 9' "${fleet[@]}" --zones 2 ${what_if:+"$what_if"}
+    done
+    nines "${fleet[@]:0:8}" --zones 2 --node-sizes m5.2xlarge --growth 1%/month
+    says "zones are needed to keep a majority"
+    # A single replica has no quorum to lose, so both rows are sized for a zone outage.
+    nines "${fleet[@]:0:8}" --zones 2 --replicas 3,1
+    says "10 nodes (\$1,403/mo) with 3 replicas"
 }
 
 @test "no node is given up for the minimum of an autoscaled workload" {
