@@ -255,10 +255,13 @@ static bool separates_blindly(struct sim_arena *arena, const struct ha_design *r
            !knows_node_count(&(struct ha_lint){.design = running, .arena = arena});
 }
 
-/* Does the budget of this finding cover only a workload that can spare no pod? */
-static bool guards_needed_pods(struct sim_arena *arena, const struct ha_design *running,
-                               const struct ha_lint_finding *f)
+bool ha_fix_exposes_needed_pods(struct sim_arena *arena,
+                                const struct ha_design *running,
+                                const struct ha_lint_finding *f)
 {
+    if (f->rule != &ha_lint_rules[HA_LINT_blocked_drains]) {
+        return false;
+    }
     SIM_CHECK(f->workload < running->n_workloads);
     struct ha_lint lint = {.design = running, .arena = arena};
     const struct ha_lint_pods pods =
@@ -301,8 +304,7 @@ static const char *of_fix(struct sim_arena *arena, const struct ha_design *runni
         return "it redirects the Service, whose pods may get their labels while they "
                "run. First check that it has no endpoints";
     }
-    if (f->rule == &ha_lint_rules[HA_LINT_blocked_drains] &&
-        guards_needed_pods(arena, running, f)) {
+    if (ha_fix_exposes_needed_pods(arena, running, f)) {
         return TEXT("%s cannot spare a pod, so drains would then take it down",
                     f->title);
     }

@@ -29,7 +29,12 @@ void ha_fixes_demand_drains(struct ha_lint *lint, bool is_demanded);
 struct ha_hinted ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
                              const struct ha_lint_finding *f);
 
-/* Likewise for the rollout that a fix starts, as a part of this patch. */
+/* Does the fix relax a PDB that covers only a workload which can spare no pod? */
+bool ha_fix_exposes_needed_pods(struct sim_arena *arena,
+                                const struct ha_design *running,
+                                const struct ha_lint_finding *f);
+
+/* Returns the risk of the rollout that a fix starts, as a part of this patch. */
 struct ha_hinted ha_rollout_risk(const struct ha_lint *patch,
                                  const struct ha_lint_finding *f);
 

@@ -87,6 +87,23 @@ static const struct ha_step *step_with(const struct ha_path *path,
     return NULL;
 }
 
+/* Returns the design on which the reader takes a step's fix, if earlier steps may have
+ * changed its risk; or NULL. A switch to more replicas lets a PDB spare a pod. */
+static const struct ha_design *design_before(const struct ha_decision *d,
+                                             const struct ha_step *step,
+                                             const struct ha_lint_finding *fix)
+{
+    const struct ha_design *chosen = &d->row[d->chosen].finding.target->design;
+
+    if (ha_fix_exposes_needed_pods(d->arena, d->patch.lint->design, fix) &&
+        fix->workload < chosen->n_workloads) {
+        return chosen;
+    }
+    return step != NULL && step != d->path.first && step->from != NULL
+               ? step->from->lint.design
+               : NULL;
+}
+
 /* --fix judges each fix by today's files, because it may leave out the earlier steps.
  * The reader takes the steps in their order, and a rollout loses no data once the pods
  * have volumes. Lists the withheld fixes with the risks that remain then, except those
@@ -112,10 +129,12 @@ static void list_risky_steps(const struct ha_decision *d,
         if (fix->withheld.is_of_quota) { /* Only a patch has the command for it. */
             why.text = ha_quota_matters(d) ? why.plain : NULL;
         }
-        if (step != NULL && step != d->path.first && step->from != NULL &&
-            fix->withheld.kind == HA_WITHHELD_RISK &&
+        const struct ha_design *before =
+            fix->withheld.kind == HA_WITHHELD_RISK ? design_before(d, step, fix) : NULL;
+
+        if (before != NULL &&
             ha_fix_risk(d->arena, d->patch.lint->design, fix).text != NULL) {
-            why = ha_fix_risk(d->arena, step->from->lint.design, fix);
+            why = ha_fix_risk(d->arena, before, fix);
         }
         const bool is_cured = fix->withheld.is_cured_by_steps || why.first != NULL;
 

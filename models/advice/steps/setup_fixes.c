@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "models/advice/steps/path_internal.h"
+#include "models/lint/fix_risks.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
 #include "models/specs/old_labels.h"
@@ -127,6 +128,10 @@ bool ha_is_setup_fix(const struct ha_path *p, struct ha_waypoint *at,
 
     if (f == NULL || f->rule->setup == NULL || step->own_words.n == 0 ||
         ha_step_is_locked(p, step) || is_for_other_service(p, step)) {
+        return false;
+    }
+    /* Such a PDB may be meant to hold each drain until somebody has chosen a time. */
+    if (ha_fix_exposes_needed_pods(&p->all->arena, at->lint.design, f)) {
         return false;
     }
     return step->is_setting ? !spreads_in_vain(at, f) : may_add_pods(p, at, step);

@@ -108,9 +108,16 @@ host() {
 @test "a PDB that blocks drains is corrected once a step has added replicas" {
     host a,b,c 2 0%
     sed -i 's/replicas: 3}},/replicas: 1}}, advanced: {podDisruptionBudget: {enabled: true}},/' database.yaml
-    nines compare database.yaml -f host.yaml --vary nodes=2,3 --precision 30%
+    nines compare database.yaml -f host.yaml --replicas 1,3 --precision 30%
     out_has "Relax the control plane's PDB"
+    refute out_has "It is risky"
     refute out_has "refuses every eviction"
+}
+
+@test "a comparison does not relax the PDB of a single pod" {
+    sed -i 's/replicas: 3}},/replicas: 1}}, advanced: {podDisruptionBudget: {enabled: true}},/' database.yaml
+    answers 0 '.advice | .design == "1 replica" and all(.steps[]; .rule != "blocked-drains" or (.advised | not))' \
+        compare database.yaml --replicas 1,3 --slo 99 --precision 30%
 }
 
 @test "the same nodes in fewer zones do not win without headroom for a zone outage" {
