@@ -66,6 +66,7 @@ struct ha_change_evidence ha_change_evidence_of(const struct ha_design *now,
     }
     e.n_pods = today != NULL ? today->replicas : 0;
     e.adds_pods = then->replicas > e.n_pods;
+    e.has_volumes = then->has_volume;
     return e;
 }
 
@@ -78,6 +79,10 @@ static bool guides_placement(struct ha_change_evidence e)
         return true;
     }
     if (e.aim != HA_SPREADS_PODS && e.aim != HA_AVOIDS_SPOT) {
+        return false;
+    }
+    /* One pod has nothing to be spread from, and without a volume it can move later. */
+    if (e.aim == HA_SPREADS_PODS && e.n_pods == 1 && !e.has_volumes && !e.moves_store) {
         return false;
     }
     return e.adds_pods || e.moves_store;

@@ -42,7 +42,8 @@ struct ha_change_evidence {
     enum ha_change_aim aim;
     /* Today's pods of the workload that the change fixes, and today's workers. */
     uint32_t n_pods, n_workers;
-    bool adds_pods; /* That workload has more pods in the end. */
+    bool adds_pods;   /* That workload has more pods in the end. */
+    bool has_volumes; /* Its pods have volumes in the end. */
     bool moves_store, adds_zones, adds_nodes, adds_spot;
     bool brings_hosts; /* This change adds the nodes or zones that a rule waits for. */
     bool removes_machines; /* A control plane has fewer machines of its own. */

@@ -55,6 +55,11 @@ adds_up() {
     [ "$(grep -c '^+.*topologySpreadConstraints' <<<"$out")" = 2 ]
 }
 
+@test "a single pod gets its second replica before it is spread" {
+    nines run tickets.yaml --set workloads.seats.scales=true --precision 30%
+    [[ $out == *"1. Run 2 replicas of seats"*"Spread seats across zones"* ]]
+}
+
 @test "the largest gain comes first although it costs money, and --write gives it" {
     ask run tickets.yaml --usage 40% --write --set workloads.seats.scales=true
     adds_up
