@@ -10,6 +10,7 @@
 #include "models/advice/choice/choice_sensitivity.h"
 #include "models/advice/choice/choice_rule.h"
 #include "models/advice/choice/row_objections.h"
+#include "models/advice/choice/short_runs.h"
 #include "models/advice/choice/tie_figures.h"
 #include "models/advice/estimates/estimates_internal.h"
 #include "models/advice/estimates/setup.h"
@@ -518,6 +519,21 @@ static struct ha_path path_of_files(const struct ha_estimates *e)
     return path.start->variant.refusal == NULL ? path : e->path;
 }
 
+static void fill_contest(const struct ha_estimates *e, const struct ha_path *today,
+                         struct ha_contest *c)
+{
+    for (uint32_t i = 0; i < c->n; i++) {
+        c->offer[i] = offer_of(e, today, &e->design[i]);
+        c->offer[i].keeps_store = !c->lacks_present &&
+                                  e->path.start->lint.design != NULL &&
+                                  !ha_moves_store(e, &e->design[i]);
+    }
+    ha_add_tie_figures(e, c->offer);
+    if (e->all->is_direct && !c->has_slo && !e->wishes.path.has_survive) {
+        ha_doubt_single_points(c);
+    }
+}
+
 struct ha_choice ha_choose(const struct ha_estimates *e)
 {
     const uint32_t n = e->n_designs;
@@ -539,12 +555,7 @@ struct ha_choice ha_choose(const struct ha_estimates *e)
 
     const struct ha_path today = c.lacks_present ? path_of_files(e) : e->path;
 
-    for (uint32_t i = 0; i < n; i++) {
-        offer[i] = offer_of(e, &today, &e->design[i]);
-        offer[i].keeps_store = !c.lacks_present && e->path.start->lint.design != NULL &&
-                               !ha_moves_store(e, &e->design[i]);
-    }
-    ha_add_tie_figures(e, offer);
+    fill_contest(e, &today, &c);
 
     const struct ha_winner winner = choose(e, &c, false);
     const struct ha_contender *won = &offer[winner.design];

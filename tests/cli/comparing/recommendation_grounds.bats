@@ -152,10 +152,17 @@ END
 @test "a run that is too short to show a gain says so if it keeps a single point of failure" {
     local short=(compare --control-plane k3s --years 1 --method crude)
     local warning="too short to rank"
-    nines "${short[@]}" --nodes 1 --replicas 1,3
+    nines "${short[@]}" --nodes 1 --replicas 1,3 --survive none
     [[ $out == *"keep 1 node"*"$warning"* ]]
     nines "${short[@]}" --nodes 3 --replicas 3,5
     [[ $out == *"keep 3 nodes"* && $out != *"$warning"* ]]
+}
+
+@test "a run that is too short to rank the designs does not choose a single point of failure" {
+    for plane in k3s kubeadm; do
+        answers 0 '.advice.design == "3 nodes"' compare --control-plane $plane --zones 1 --replicas 1,3 \
+            --years 1 --method crude
+    done
 }
 
 @test "a short run names the fix for the zone outage that is required" {

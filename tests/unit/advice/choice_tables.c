@@ -4,6 +4,7 @@
 #include <criterion/criterion.h>
 
 #include "models/advice/choice/choice_rule.h"
+#include "models/advice/choice/short_runs.h"
 
 #define N 3
 
@@ -522,4 +523,34 @@ Test(choice_tables, a_known_price_does_not_replace_an_estimated_one)
                        {HAS(50, 20), BUT(UNSURE_SAVING), BUT(ESTIMATED_PRICE)}}};
 
     check(&row, 1, false);
+}
+
+#define STURDY(minutes, usd) HAS(minutes, usd), .tolerance = 2
+
+/* Each estimate is uncertain by 100 minutes, either way. */
+Test(choice_tables, a_short_run_is_no_reason_for_a_single_point_of_failure)
+{
+    struct row rows[] = {
+        {"vague figures", 1, {{HAS(100, 30)}, {STURDY(110, 90)}, {STURDY(100, 150)}}},
+        {"an unreliable rival",
+         1,
+         {{HAS(100, 30)}, {STURDY(110, 90), .is_unreliable = true}, {HAS(100, 50)}}},
+        {"equal figures", 0, {{HAS(900, 30)}, {STURDY(900, 90)}, {STURDY(900, 150)}}},
+        {"no sturdy rival", 0, {{HAS(100, 30)}, {HAS(100, 90)}, {HAS(100, 150)}}},
+        {"a sturdy design",
+         0,
+         {{STURDY(100, 30)}, {HAS(100, 90), .tolerance = 4}, {STURDY(100, 150)}}},
+        {"rivals that a long run rejects too",
+         0,
+         {{HAS(100, 30)},
+          {STURDY(100, 90), BUT(OVER_BUDGET)},
+          {STURDY(100, 150), .upheaval = HA_MOVES_STORE}}}};
+
+    for (struct row *row = rows; row < rows + sizeof(rows) / sizeof(*rows); row++) {
+        double unmeasured[N * N] = {};
+        struct ha_contest c = contest_of(row, 6000, unmeasured);
+
+        ha_doubt_single_points(&c);
+        cr_expect_eq(ha_contest_choose(&c, false).design, row->winner, "%s", row->what);
+    }
 }
