@@ -105,6 +105,7 @@ struct known_node {
 struct known_nodes {
     struct ha_intern names;
     struct known_node *node;
+    uint32_t n_written; /* The files have this many of them. */
 };
 
 /* The nodes of the files come first. A machine that only a setting adds may be listed,
@@ -124,6 +125,7 @@ static struct known_nodes find_nodes(struct ha_host_reader *r)
         known.node[ha_intern_text(&known.names, name)].zone =
             ha_yaml_text_at(written->item[i], "zone");
     }
+    known.n_written = written != nullptr ? known.names.n : host->n_nodes;
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         struct known_node *node =
             &known.node[ha_intern_text(&known.names, host->node[n].name)];
@@ -185,7 +187,8 @@ static void read_member(struct ha_host_reader *r, struct ha_domain_draft *d,
     if (ha_yaml_count(nodes) > 0) {
         return;
     }
-    for (uint32_t i = 0; i < known->names.n; i++) {
+    /* An empty member is in the zone of the file's nodes, whatever a setting adds. */
+    for (uint32_t i = 0; i < known->n_written; i++) {
         if (strcmp(known->node[i].zone, known->node[0].zone) != 0 &&
             ha_read_fail(&r->in, nodes, "%s %.60s has no node, so its zone is unknown",
                          d->domain.name, entry->key)) {

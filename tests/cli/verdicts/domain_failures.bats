@@ -180,6 +180,11 @@ YAML
     jq -e '.advice.set | index("domains[0].members.esx3[0]=dc2")' <<< "$output"
 }
 
+@test "a spare hypervisor does not hide the step to three zones" {
+    sed 's/esx2: \[dc3\]/&, esx3: []/' configs/designs/two-hypervisors.yaml > "$t/spare.yaml"
+    answers 3 '.advice.set == ["zones={dc,zone-2,zone-3}"]' run "$t/spare.yaml" --survive zone --precision 30%
+}
+
 @test "a witness counts as a member, so a further hypervisor is enough" {
     echo '{apiVersion: nines/v1, kind: ControlPlane, catalog: on-prem, zones: {dc: [m1, m2]},
            witness: dc, domains: [{name: hypervisor, count: 2}]}' > "$t/witness.yaml"
