@@ -189,6 +189,49 @@ static void share_machines(struct ha_build *b, struct ha_yaml *nodes,
     }
 }
 
+/* Returns an installer's name for a machine of etcd that no node has yet, or NULL. A
+ * `zone` of NULL stands for any. */
+static const char *find_free_name(const struct ha_yaml *known,
+                                  const struct ha_yaml *nodes, const char *zone)
+{
+    for (uint32_t k = 0; k < known->n; k++) {
+        const struct ha_entry *machine = &known->entry[k];
+        bool is_free = zone == NULL || strcmp(machine->value->text, zone) == 0;
+
+        for (uint32_t i = 0; i < nodes->n && is_free; i++) {
+            is_free = !word_is(nodes->item[i], "name", machine->key);
+        }
+        if (is_free) {
+            return machine->key;
+        }
+    }
+    return NULL;
+}
+
+/* Gives etcd's own machines, which begin at `first`, the names that their installer has
+ * for them. Those that a setting has moved to another zone come second. */
+static void name_members(struct ha_build *b, struct ha_yaml *nodes, uint32_t first,
+                         const struct ha_yaml *zones)
+{
+    const struct ha_yaml *known = b->facts->installer.etcd_machines;
+
+    for (int has_moved = 0; has_moved <= 1 && known != NULL; has_moved++) {
+        for (uint32_t i = first; i < nodes->n; i++) {
+            struct ha_yaml *node = nodes->item[i];
+            const char *zone = ha_yaml_text_at(node, "zone");
+            const struct ha_yaml *listed = ha_yaml_get(zones, zone);
+            const bool has_name =
+                (listed != NULL && listed->kind == HA_YAML_LIST) ||
+                ha_yaml_get(known, ha_yaml_text_at(node, "name")) != NULL;
+            const char *name = find_free_name(known, nodes, has_moved ? NULL : zone);
+
+            if (!has_name && name != NULL) {
+                ha_tree_set_text(b->arena, node, "name", name);
+            }
+        }
+    }
+}
+
 static void add_own_machines(struct ha_build *b, struct ha_yaml *nodes,
                              struct ha_yaml *zones, const struct ha_yaml *tree)
 {
@@ -219,6 +262,7 @@ static void add_own_machines(struct ha_build *b, struct ha_yaml *nodes,
     if (b->facts->installer.shares_machines) {
         share_machines(b, nodes, wish.n);
     }
+    name_members(b, nodes, wish.n, of_etcd);
 }
 
 /* The witness is the last machine, so that its member follows the others. */

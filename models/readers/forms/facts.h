@@ -26,9 +26,10 @@ struct ha_release_facts {
 /* What an installer's file says, and no kind: Host or ControlPlane has a key for. */
 struct ha_installer_facts {
     bool is_present;
-    struct ha_yaml *machines;     /* list: `known` of struct ha_machine_wish; or NULL */
-    struct ha_yaml *labels;       /* map: the labels of each machine; or NULL */
-    struct ha_yaml *owners;       /* map: the machine of each address (addresses.h) */
+    struct ha_yaml *machines; /* list: `known` of struct ha_machine_wish; or NULL */
+    struct ha_yaml *etcd_machines; /* map: the zone of each that is no API server */
+    struct ha_yaml *labels;        /* map: the labels of each machine; or NULL */
+    struct ha_yaml *owners;        /* map: the machine of each address (addresses.h) */
     bool doubts_address;          /* the files do not show if the API's address moves */
     bool uses_dns;                /* DNS lists the addresses of all API servers */
     const char *unread_variables; /* an inventory's file that may show it; or NULL */

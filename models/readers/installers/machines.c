@@ -307,12 +307,16 @@ static void fill_zones(struct ha_draft *d, const struct ha_machines *all)
     } else if (all->n_external_etcd > 0 && n_labelled[0] > 0) {
         ha_draft_assume(d, "etcd members spread evenly across zones (etcd.zones)");
     }
+    d->out->installer.etcd_machines = ha_yaml_new_map(d->in.arena);
     for (uint32_t i = have_names(all, d->in.arena) ? 0 : all->n; i < all->n; i++) {
         const struct ha_machine *m = &all->machine[i];
+        const char *zone = has_zone(m) ? zone_of(m) : unlabelled;
 
-        if (m->is_control ||
-            (m->is_worker && !m->is_etcd && has_zone(m) == (n_labelled[0] > 0))) {
-            list_machine(d, m, has_zone(m) ? zone_of(m) : unlabelled);
+        if (m->is_etcd && !m->is_control) {
+            ha_draft_set(d, d->out->installer.etcd_machines, name_of(m), zone, NULL);
+        } else if (m->is_control ||
+                   (m->is_worker && has_zone(m) == (n_labelled[0] > 0))) {
+            list_machine(d, m, zone);
         }
     }
 }

@@ -524,3 +524,14 @@ END
     nines run "$BATS_TEST_TMPDIR/talconfig.yaml" --survive node --years 1 --method crude
     expect_code 0
 }
+
+@test "kubespray: the machines of an external etcd keep their names" {
+    local nodes='[.pods[] | select(.pod | contains("/etcd")) | .node] | sort'
+
+    printf '%s\n' '[kube_control_plane]' m1 m2 m3 '[etcd]' etcd1 etcd2 etcd3 | file own.ini
+    printf '%s\n' '[kube_control_plane]' m1 m2 m3 '[etcd]' m1 etcd1 etcd2 | file shared.ini
+    for zones in '{a}' '{a,b,c}'; do
+        answers 0 "$nodes"' == ["etcd1", "etcd2", "etcd3"]' place "$BATS_TEST_TMPDIR/own.ini" --set "zones=$zones"
+        answers 0 "$nodes"' == ["etcd1", "etcd2", "m1"]' place "$BATS_TEST_TMPDIR/shared.ini" --set "zones=$zones"
+    done
+}
