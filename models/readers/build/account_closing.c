@@ -150,11 +150,11 @@ static bool reaches_service(const struct ha_design *design,
            reached_workloads(design, request, object) != 0;
 }
 
-static struct ha_account_entry *find_runtime_class(const struct ha_account *account,
-                                                   const char *name)
+static const struct ha_account_entry *
+find_runtime_class(const struct ha_account *account, const char *name)
 {
     for (uint32_t i = 0; i < account->n; i++) {
-        struct ha_account_entry *e = &account->entry[i];
+        const struct ha_account_entry *e = &account->entry[i];
 
         if (e->sort == HA_OF_OBJECT && ha_app_is(e->object, "RuntimeClass") &&
             strcmp(ha_app_name(e->object), name) == 0) {
@@ -164,17 +164,20 @@ static struct ha_account_entry *find_runtime_class(const struct ha_account *acco
     return nullptr;
 }
 
-/* A pod's RuntimeClass is as harmless as that object is, if the input has it. */
-static void follow_runtime_class(struct ha_account_entry *field,
-                                 const struct ha_account *objects, bool may_change)
+/* A pod's RuntimeClass is as harmless as that object is, if the input has it. The
+ * design's entries may move. */
+static void follow_runtime_class(struct ha_design *design,
+                                 struct ha_account_entry *field,
+                                 const struct ha_account *objects)
 {
-    struct ha_account_entry *class =
+    const struct ha_account_entry *class =
         find_runtime_class(objects, ha_yaml_text(field->value, ""));
 
     if (class != nullptr && !ha_object_risk(class->object, false).is_risky) {
         field->bearing = HA_BEARS_setup;
-    } else if (class != nullptr && may_change) {
-        class->bearing = HA_BEARS_placement;
+    } else if (class != nullptr) {
+        ha_account_add_object(&design->account, &design->arena, class->object,
+                              HA_BEARS_placement);
     }
 }
 
@@ -193,8 +196,8 @@ static void narrow(struct ha_design *design, const struct ha_design_request *req
                    e->bearing == HA_BEARS_unparsed) {
             e->bearing = HA_BEARS_timers; /* A patch cannot move a machine. */
         } else if (e->sort == HA_OF_FIELD && strcmp(e->name, "runtimeClassName") == 0) {
-            follow_runtime_class(e, is_slice ? &request->original->account : account,
-                                 !is_slice);
+            follow_runtime_class(design, e,
+                                 is_slice ? &request->original->account : account);
         } else if (e->sort == HA_OF_OBJECT && e->bearing == HA_BEARS_policy &&
                    !reaches_service(design, request, e->object)) {
             e->bearing = HA_BEARS_elsewhere;
