@@ -179,6 +179,42 @@ ROWS
     ends 4 $tenant -f "$t/kops.yaml" --survive zone
 }
 
+@test "kOps: a kubelet's taints, or a node that starts cordoned, are unread" {
+    while IFS='|' read -r key kubelet; do
+        for place in 'role: Node,' 'cloudProvider: aws,'; do
+            kops 'loadBalancer: {type: Public}' ''
+            sed -i "s/$place/& kubelet: {$kubelet},/" "$t/kops.yaml"
+            unread "$key" $tenant -f "$t/kops.yaml"
+        done
+    done <<'ROWS'
+|registerSchedulable: true, topologyManagerPolicy: best-effort, nodeLeaseDurationSeconds: 40
+.registerSchedulable|registerSchedulable: false
+.taints|taints: ['a=b:NoSchedule']
+.topologyManagerPolicy|topologyManagerPolicy: single-numa-node
+.nodeLeaseDurationSeconds|nodeLeaseDurationSeconds: 120
+ROWS
+}
+
+@test "Cluster API: a reservation, a dedicated host or a list of subnets is unread" {
+    while IFS='|' read -r key kind spec; do
+        file capi.yaml <<<"{apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kind: KubeadmControlPlane,
+            metadata: {name: c}, spec: {replicas: 3}}
+--- {apiVersion: cluster.x-k8s.io/v1beta1, kind: MachinePool, metadata: {name: w},
+            spec: {replicas: 9, template: {spec: {infrastructureRef: {kind: $kind, name: w}}}}}
+--- {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: $kind, metadata: {name: w}, spec: {$spec}}"
+        unread "$key" $tenant -f "$t/capi.yaml"
+    done <<'ROWS'
+|AWSMachineTemplate|template: {spec: {tenancy: default, sshKeyName: a}}
+.tenancy|AWSMachineTemplate|template: {spec: {tenancy: host}}
+.capacityReservationId|AWSMachineTemplate|template: {spec: {capacityReservationId: cr-1}}
+.dynamicHostAllocation|AWSMachineTemplate|template: {spec: {dynamicHostAllocation: {tags: {a: b}}}}
+.capacityReservationGroupID|AzureMachineTemplate|template: {spec: {capacityReservationGroupID: g}}
+.capacityReservationId|AWSMachinePool|awsLaunchTemplate: {capacityReservationId: cr-1}
+|AWSManagedMachinePool|roleName: a
+.subnetIDs|AWSManagedMachinePool|subnetIDs: [subnet-a]
+ROWS
+}
+
 @test "the options of a component that stop pods or add a dependency are unread" {
     while IFS='|' read -r key patch; do
         file talos.yaml <<<"{clusterName: c, talosVersion: v1.9.0, endpoint: 'https://192.0.2.9:6443',
