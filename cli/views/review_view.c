@@ -71,7 +71,8 @@ static const char *label_of(const struct ha_change_harm *harm)
                                         [HA_CHANGE_NEW_ERROR] = "New error",
                                         [HA_CHANGE_MIGRATION] = "Needs a migration",
                                         [HA_CHANGE_UNSURE_LINK] = "Unconfirmed port",
-                                        [HA_CHANGE_UNJUDGED] = "Needs its own check"};
+                                        [HA_CHANGE_UNJUDGED] = "Needs its own check",
+                                        [HA_CHANGE_UNREAD_INPUT] = "Not read"};
 
     SIM_CHECK(harm->kind < sizeof(label) / sizeof(*label) && label[harm->kind] != NULL);
     return label[harm->kind];

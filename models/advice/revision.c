@@ -224,6 +224,7 @@ int ha_review_targets(struct ha_review *r, struct sim_arena *arena,
         }
     }
     (void)ha_review_designs(r, &before->lint, &after->lint, needed_bits(&after->lint));
+    (void)ha_review_unread(r, &before->design.account, &now->account, false);
     r->is_repair =
         r->is_repair || ha_review_starts_need(r, &before->lint, &after->lint);
     return 0;
@@ -394,6 +395,18 @@ static struct sim_estimate confirmed(const struct ha_decision *d,
     return more_s;
 }
 
+/* Variants of one design have no review, but may differ in a field that is unread. */
+static const struct ha_change_harm *harm_of_variant(struct sim_arena *arena,
+                                                    const struct ha_target *before,
+                                                    const struct ha_target *after)
+{
+    return before->has_design && after->has_design
+               ? ha_review_unread(&(struct ha_review){.arena = arena},
+                                  &before->design.account, &after->design.account,
+                                  false)
+               : NULL;
+}
+
 struct ha_change_verdict ha_judge_difference(const struct ha_decision *d,
                                              const struct ha_comparison *c,
                                              struct ha_difference *pair,
@@ -423,6 +436,9 @@ struct ha_change_verdict ha_judge_difference(const struct ha_decision *d,
              ha_with_mended_rollouts(d->path.all, old->waypoint, now->waypoint)->twin ==
                  now->waypoint->twin);
         after.is_repair = review->is_repair;
+    } else {
+        after.harm =
+            harm_of_variant(d->arena, &c->target[pair->a], &c->target[pair->b]);
     }
     after.loses_drain =
         after.own.survives >= before.own.survives &&

@@ -153,6 +153,25 @@ static struct ha_outcome outcome_if_reached(const struct search *s,
     return own;
 }
 
+/* An unread entry is no part of the model, so rows that are alike may differ in one. */
+static const struct ha_change_harm *review_unread(struct ha_revisions *all,
+                                                  struct ha_waypoints *designs,
+                                                  const struct ha_revised_row *r)
+{
+    const struct ha_lint *now =
+        r->after->excluded != NULL ? lint_of(designs, r->after) : NULL;
+
+    if (now == NULL) {
+        return NULL;
+    }
+    const struct ha_lint *old = lint_of(designs, r->before);
+    const struct ha_design *before =
+        old != NULL ? old->design : &all->before->cluster.design;
+
+    return ha_review_unread(&all->review, &before->account, &now->design->account,
+                            old == NULL);
+}
+
 /* Fills what only the new revision has. */
 static void review(struct ha_revisions *all, const struct ha_revised_row *r,
                    struct ha_revised *after)
@@ -182,6 +201,7 @@ static void review(struct ha_revisions *all, const struct ha_revised_row *r,
                                                 now->design->n_guesses);
         }
     }
+    after->harm = ha_review_worse(after->harm, review_unread(all, &designs, r));
     ha_waypoints_release(&designs);
     for (uint32_t i = 0; i < row->n_suspects; i++) {
         is_touched = is_touched ||

@@ -10,6 +10,7 @@
  *   data      a workload starts without its data (review_data.c)
  *   designs   a running workload needs a migration (lint/migration.h), or has a new
  *             error of lint
+ *   account   an unread entry is new, or has changed (review_unread.c)
  *
  * A change fails only for what it changed, because a check that is always red gets
  * switched off. So a fault that the old revision has too is never a harm. A team lets

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * A review compares two revisions without simulating them. It finds "harms": broken
- * links (references between objects), lost data, new lint errors and migrations. It
- * also notes the changes that the model does not read. It is used like this:
+ * links (references between objects), lost data, new lint errors, migrations and new
+ * unread input. It also notes the other changes that the model does not read. It is
+ * used like this:
  *
  *     ha_review_begin(&review, arena, &before, &after, err);
  *     ha_review_links(&review, old_links, new_links);
  *     ha_review_designs(&review, old_lint, new_lint, own);      for each service
+ *     ha_review_unread(&review, old_account, new_account, is_new);      likewise
  *
  * The "judged service" is the service whose availability is reported. A "doubt" is
  * something that the input leaves open, such as whether web needs db.
@@ -79,6 +81,14 @@ const struct ha_change_harm *ha_review_claims(struct ha_review *review,
 const struct ha_change_harm *ha_review_store(struct ha_review *review,
                                              const struct ha_design *a,
                                              const struct ha_design *b);
+
+/* Adds a harm for each unread entry of a service's account that the change adds or
+ * alters. Returns the first of these harms, or NULL. For a new service, `before` is the
+ * account of the whole old revision, and only the objects that have changed count. */
+const struct ha_change_harm *ha_review_unread(struct ha_review *review,
+                                              const struct ha_account *before,
+                                              const struct ha_account *after,
+                                              bool is_new_service);
 
 /* Adds a harm with a copy of these words, and returns it. If the review has that harm
  * already, it returns the earlier one. */

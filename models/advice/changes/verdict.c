@@ -186,6 +186,8 @@ static const struct {
     [HA_CHANGE_UNJUDGED] = {"not-judged", "is changed, and cannot be evaluated"},
     [HA_CHANGE_UNSURE] = {"unsure",
                           "is read from files that are not deployed as they are"},
+    [HA_CHANGE_UNREAD_INPUT] = {"unread-input",
+                                "is affected by input that nines does not read"},
     [HA_CHANGE_IN_DOUBT] = {"in-doubt", "is worse if an assumption is wrong"},
     [HA_CHANGE_VAGUE] = {"vague", "may have a tenth more downtime"},
     [HA_CHANGE_HARMLESS] = {"harmless",

@@ -48,6 +48,8 @@ enum ha_change_kind {
     /* The service has changed, but its downtime is unknown in both revisions. */
     HA_CHANGE_UNJUDGED,
     HA_CHANGE_UNSURE,
+    /* The change adds or alters an unread entry of the service's account. */
+    HA_CHANGE_UNREAD_INPUT,
     /* Under the cautious reading of a doubt, the service is worse or can no longer be
      * judged. */
     HA_CHANGE_IN_DOUBT,

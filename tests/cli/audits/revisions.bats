@@ -26,6 +26,11 @@ route() {
     echo "--- {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: in}, spec: {defaultBackend: {service: {name: $1}}}}"
 }
 
+# policy NAME SPEC
+policy() {
+    echo "--- {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: $1}, spec: {$2}}"
+}
+
 # gate CODE [FILTER]: of both commands. The filter asks the key `gate`.
 gate() {
     for command in compare audit; do
@@ -107,13 +112,52 @@ paste_lines() {
     gate 0 '.accepted == null'
 }
 
+@test "new unread input is undecided, until it is accepted or declared harmless" {
+    part web 2 >old.yaml
+    { cat old.yaml; policy deny 'policyTypes: [Ingress]'; } >new.yaml
+    gate 4 '.verdict == "undecided" and (.harms | map([.kind, .file, .line]) == [["unread-input", "new.yaml", 8]])'
+    flag=$(command jq -r '.gate.harms[0].why' <<<"$out" | grep -o 'harmless=[^ ]*')
+    for command in compare audit; do
+        nines $command old.yaml new.yaml --fail-on worse "${quick[@]}"
+        expect_code 4
+        nines $command old.yaml new.yaml --fail-on worse "${quick[@]}" --set "$flag"
+        expect_code 0
+    done
+    echo "accept: [{doubt: '$flag', reason: another chart admits the traffic}]" >.nines.yaml
+    gate 0 '.harms == [] and .accepted == null'
+    rm .nines.yaml
+    paste_lines
+    gate 0 '.verdict == "undecided" and .accepted != null'
+}
+
+@test "unread input that stays the same passes, also beside a new service" {
+    class='--- {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: c}, scheduling: {nodeSelector: {zone: a}}}'
+    { part web 2 '' 'runtimeClassName: c'; policy deny 'podSelector: {}'; echo "$class"; } >old.yaml
+    sed 's/web:1/web:2/' old.yaml >new.yaml
+    gate 0 '.harms == []'
+    sed 's/zone: a/zone: b/' old.yaml >new.yaml
+    gate 4 '.harms | map(.kind) == ["unread-input"]'
+    for row in '0|' '4|schedulerName: own'; do
+        { cat old.yaml; part blog 2 '' "${row#*|}"; } >new.yaml
+        nines audit old.yaml new.yaml --fail-on worse "${quick[@]}"
+        expect_code "${row%|*}"
+    done
+}
+
+@test "variants that differ in an unread field are undecided" {
+    part web 2 >web.yaml
+    nines compare web.yaml --vary Deployment/web.spec.template.spec.schedulerName=default-scheduler,own \
+        --fail-on worse "${quick[@]}"
+    expect_code 4
+}
+
 @test "what was not judged is said, and a changed service without an answer is undecided" {
     echo '{kind: Host, zones: [a, b, c], nodePools: [{count: 1}]}' >host.yaml
     { part web 2; part far 2 '' 'nodeSelector: {disk: none}'; } >old.yaml
-    { cat old.yaml; echo '--- {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {policyTypes: [Ingress]}}'; } >new.yaml
+    { cat old.yaml; policy open 'ingress: [{}]'; } >new.yaml
     nines audit old.yaml new.yaml -f host.yaml --fail-on worse "${quick[@]}"
     expect_code 0
-    head -n 4 <<<"$out" | grep 'not evaluated: NetworkPolicy/deny'
+    head -n 4 <<<"$out" | grep 'not evaluated: NetworkPolicy/open'
     head -n 4 <<<"$out" | grep 'Not evaluated: 1 of 2'
     { part web 2; part far 1 '' 'nodeSelector: {disk: none}'; } >new.yaml
     nines audit old.yaml new.yaml -f host.yaml --fail-on worse "${quick[@]}"

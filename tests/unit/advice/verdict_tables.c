@@ -180,6 +180,7 @@ static const struct ha_change_harm link = {.kind = HA_CHANGE_LACKS};
 static const struct ha_change_harm data = {.kind = HA_CHANGE_LOSES_DATA};
 static const struct ha_change_harm error = {.kind = HA_CHANGE_NEW_ERROR};
 static const struct ha_change_harm migration = {.kind = HA_CHANGE_MIGRATION};
+static const struct ha_change_harm unread = {.kind = HA_CHANGE_UNREAD_INPUT};
 
 static const struct {
     struct ha_revised before, after;
@@ -217,6 +218,8 @@ static const struct {
     {{SOUND}, {SOUND, .harm = &error}, 0, 0, HA_CHANGE_NEW_ERROR, MISSED},
     {{SOUND}, {SOUND, .harm = &migration}, -90, -80, HA_CHANGE_MIGRATION, OPEN},
     {{SOUND}, {SOUND, .harm = &migration}, 1, 2, HA_CHANGE_ADDS_DOWNTIME, MISSED},
+    {{SOUND}, {SOUND, .harm = &unread}, -90, -80, HA_CHANGE_UNREAD_INPUT, OPEN},
+    {{SOUND}, {SOUND, .harm = &unread}, 1, 2, HA_CHANGE_ADDS_DOWNTIME, MISSED},
     {{SOUND}, {SOUND, .is_unsure = true}, 0, 0, HA_CHANGE_UNSURE, OPEN},
     {{SOUND}, {.is_unplaced = true}, 1, 0, HA_CHANGE_UNPLACED, MISSED},
     {{SOUND}, {.is_unread = true}, 1, 0, HA_CHANGE_UNREAD, MISSED},
