@@ -488,8 +488,14 @@ bool ha_fleet_lacks_room(const struct ha_fleet_view *v, const struct ha_fleet_po
     bool is_allowed = false;
     struct asking a;
 
+    if (ha_fleet_needs_control_plane(v->fleet, pod)) {
+        return false;
+    }
     if (pod->source == NULL) {
         return true;
+    }
+    if (pod->source->tie == HA_TIED_TO_NODE) {
+        return false;
     }
     const struct ha_peer_rules *peers = &pod->source->peers;
 

@@ -521,8 +521,8 @@ bool ha_replay_grow(struct ha_replay *r, uint32_t i, const bool *group_is_out)
     return false;
 }
 
-/* Would a new node take a design's pod? The rule is that of ha_fleet_lacks_room, but
- * the scheduler knows this pod's constraints. */
+/* Would a new node take a design's pod, as in ha_fleet_lacks_room? Not if Kubernetes
+ * would never replace that pod after a failure. */
 static bool suits_new_node(struct ha_replay *r, const struct visit *v,
                            const struct ha_fleet_pod *pod)
 {
@@ -530,7 +530,8 @@ static bool suits_new_node(struct ha_replay *r, const struct visit *v,
     const struct ha_sched *sched = v->tenant->sched;
     const bool is_node = r->failed != UINT32_MAX;
 
-    if (ha_fleet_is_daemon(f, pod) || ha_fleet_reach(f, pod)->lists_nodes) {
+    if (ha_tenant_pod_waits(v->tenant, v->pod) || ha_fleet_is_daemon(f, pod) ||
+        ha_fleet_is_tied_to_node(f, pod) || ha_fleet_reach(f, pod)->lists_nodes) {
         return false;
     }
     const uint32_t lost = is_node ? ha_sched_node_flags(sched, v->state, r->failed) : 0;
@@ -555,22 +556,12 @@ static bool suits_new_node(struct ha_replay *r, const struct visit *v,
     return does;
 }
 
-/* Is a node ever added for this pod, whether it comes from a dump or from a design? It
- * is for a pod with a zonal volume, which can restart only on a node in its zone. */
-static bool may_get_node(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
-{
-    return !ha_fleet_needs_control_plane(f, pod) && !ha_fleet_is_tied_to_node(f, pod);
-}
-
 bool ha_replay_lacks_room(struct ha_replay *r, uint32_t i, struct ha_refusal *why)
 {
     const struct ha_fleet_pod *pod = &r->queue[i].pod;
     struct sim_arena *arena = &r->fleet->arena;
     const struct ha_fleet_view view = ha_replay_view(r);
 
-    if (!may_get_node(r->fleet, pod)) {
-        return false;
-    }
     if (pod->pod == HA_SCHED_NONE) {
         const bool lacks_room = ha_fleet_lacks_room(&view, pod, r->is_zone, r->failed);
 
@@ -583,8 +574,9 @@ bool ha_replay_lacks_room(struct ha_replay *r, uint32_t i, struct ha_refusal *wh
     }
     const struct visit v = enter(r, pod);
     const bool lacks_room =
-        ha_sched_find_best(v.tenant->cache, v.state, v.pod).has_full_node ||
-        ha_fleet_is_stranded(&view, pod, r->is_zone) || suits_new_node(r, &v, pod);
+        !ha_fleet_needs_control_plane(r->fleet, pod) &&
+        (ha_sched_find_best(v.tenant->cache, v.state, v.pod).has_full_node ||
+         ha_fleet_is_stranded(&view, pod, r->is_zone) || suits_new_node(r, &v, pod));
 
     if (lacks_room && why != NULL) {
         *why = ha_tenant_refusal(v.tenant, arena,

@@ -120,10 +120,6 @@ sized() {
     answers "$1" ".sizes[0] | $2" fleet "${@:3}" -j 1 --method crude --years 1
 }
 
-# Makes every volume a local disk. Unlike a zonal one, it needs no spare node in its zone.
-# shellcheck disable=SC2034 # the tests use it
-local_disks='--set=host.storageClasses[0].name=local,host.storageClasses[0].provisioner=rancher.io/local-path'
-
 # A mark, as the first line of a test. tests/support/marks.h explains it.
 mark_statistics() {
     [ -z "${SANITIZED:-}" ] || skip "only statistics: make test runs it"

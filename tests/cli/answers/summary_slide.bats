@@ -138,7 +138,7 @@ slide_titles.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     texts "$t/summary.dat" | sed -n 2p | grep '^For each virtual cluster: '
     texts "$t/basis.dat" | tr '\n' ' ' | grep 'simulated on 9 nodes'
     texts "$t/capacity.dat" | sed -n 2p | grep '^Not node-tolerant, despite enough nodes'
-    texts "$t/capacity.dat" | grep '^needed: 6' # two in each zone, for the volumes
+    texts "$t/capacity.dat" | grep '^needed: 3'
     texts "$t/basis.dat" | tr '\n' ' ' | grep "Excluded The tenants"
 }
 

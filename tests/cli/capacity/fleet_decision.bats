@@ -301,7 +301,7 @@ then scale down the in-a pool from 5 to 3 nodes; scale down the in-b pool from 5
     local why='sized together, at one utilization' design=(fleet "$REVIEWS/vcluster.yaml")
     nines "${design[@]}" -f "$REVIEWS/gke.yaml" --tenants 30
     says "$why"
-    nines "${design[@]}" -f "$REVIEWS/gke.yaml" --tenants 2 "$local_disks"
+    nines "${design[@]}" -f "$REVIEWS/gke.yaml" --tenants 2
     refute says "$why"
     host 'zones: [a, b, c], nodePools: [{name: web, count: 1}, {name: jobs, count: 1, taints: [{key: jobs}]}]'
     nines fleet configs/designs/embedded-etcd.yaml -f "$tmp/host.yaml" --tenants 30

@@ -100,7 +100,7 @@ eks() {
     eks "{$MAIN, desiredCapacity: 3}"
     file one.yaml <<<'controlPlane: {statefulSet: {highAvailability: {replicas: 1}}}'
     # Two nodes hold the workloads of 3 tenants. There are 4 in month 2, and 9 in month 12.
-    nines fleet "$tmp/one.yaml" -f "$eks" --tenants 3 --growth 10%/month --workload cpu=4 "$local_disks"
+    nines fleet "$tmp/one.yaml" -f "$eks" --tenants 3 --growth 10%/month --workload cpu=4
     says "Add nodes before month 2"
     says "the control plane has one replica"
     says "Before month 2, scale the main pool from 3 to 6 nodes"

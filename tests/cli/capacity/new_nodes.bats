@@ -49,11 +49,9 @@ counts() {
         read -r rule for_node for_zone <<<"$row"
         objects dump.json "node(range(9); 3), pod(\"a\"; range(3); spec(\"1\") | $rule)"
         counts 0 "$for_node" "$for_zone" "$tmp/dump.json"
-        for kind in Deployment StatefulSet; do
-            objects app.json "workload(\"$kind\"; spec(\"1\") | $rule)"
-            answers 0 ".decision.saving.nodes == $for_zone" fleet "$tmp/app.json" -f "$tmp/nodes.json" \
-                --usage 1% --years 1 --method crude
-        done
+        objects app.json "workload(\"Deployment\"; spec(\"1\") | $rule)"
+        answers 0 ".decision.saving.nodes == $for_zone" fleet "$tmp/app.json" -f "$tmp/nodes.json" \
+            --usage 1% --years 1 --method crude
     done
 }
 
@@ -63,25 +61,13 @@ counts() {
     counts 0 4 6 "$tmp/dump.json"
 }
 
-# After a node failure, each of the three pods can restart only in its own zone.
-@test "a StatefulSet with zonal volumes gets the same spare nodes in a dump and in a manifest" {
-    local claim='.volumes = [{name: "v", persistentVolumeClaim: {claimName: "v-\($n)"}}]'
-    objects dump.json "node(range(3); 3), (range(3) as \$n | pod(\"a\"; \$n; spec(\"1\") | $claim) | owned(\"StatefulSet\"))"
-    answers 3 '.decision.order.nodes == 6' fleet "$tmp/dump.json" --survive node
-    objects nodes.json 'node(range(3); 3)'
-    objects app.json 'workload("StatefulSet"; spec("1") | .containers[0].volumeMounts = [{name: "v", mountPath: "/v"}])
-        | .spec.volumeClaimTemplates =
-        [{metadata: {name: "v"}, spec: {accessModes: ["ReadWriteOnce"], resources: {requests: {storage: "1Gi"}}}}]'
-    answers 3 '.decision.order.nodes == 6' fleet "$tmp/app.json" -f "$tmp/nodes.json" --survive node \
-        --usage 1% --years 1 --method crude
-}
-
-@test "no node is bought for a pod that lists its nodes" {
+@test "no node is bought for a pod that lists its nodes, or that Kubernetes does not replace" {
     objects dump.json 'node(range(3); 1), pod("a"; range(3); spec("1") | apart(host) | on(["n0", "n1", "n2"]))'
     sized 0 '.worst_node.pods_refused_by_rules == 1' "$tmp/dump.json"
     objects nodes.json 'node(range(3); 1)'
-    for kind in StatefulSet Deployment; do
-        objects app.json "workload(\"$kind\"; "'spec("1") | apart(host) | on(["n0", "n1", "n2"]))'
+    for workload in 'workload("StatefulSet"; spec("1") | apart(host))' \
+        'workload("Deployment"; spec("1") | apart(host) | on(["n0", "n1", "n2"]))'; do
+        objects app.json "$workload"
         sized 0 '.worst_node.pods_without_room == 0' "$tmp/app.json" -f "$tmp/nodes.json"
     done
 }

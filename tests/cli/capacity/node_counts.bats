@@ -124,8 +124,7 @@ objects() {
     sized 0 '.reserves.node_loss and .worst_node.pods_waiting == 15' "${fleet[@]}" \
         --set 'host.storageClasses[0].name=local' --set 'host.storageClasses[0].provisioner=rancher.io/local-path'
     nines fleet "$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 2 --set host.whatIf.nodes=1
-    expect_code 3
-    says "You need 6 nodes" # A zone's only node leaves its members no other.
+    expect_code 0
 }
 
 @test "a running pod whose volume or rules allow no other node gets a new one" {

@@ -202,12 +202,9 @@ strays() {
     for rule in '' 'nodeSelector: {pool: batch}'; do
         eks "$groups" 3 7 "$rule"
         says 'Add 3 nodes to the batch pool'
-        # With zonal volumes, each pod needs a second large node in its zone.
+        # With zonal volumes, the pods of a failed zone wait for it.
         sed -i 's/Deployment/StatefulSet/; s/replicas: 3,/& volumeClaimTemplates: [{metadata: {name: data}}],/' "${files[0]}"
         nines fleet "${files[@]}"
-        says 'Add 3 nodes to the batch pool'
-        # With local disks, the pods of a failed node or zone wait for it.
-        nines fleet "${files[@]}" "$local_disks"
         says 'Enough nodes: your 6'
         # A pool in one zone leaves its pods no node at all.
         eks "${groups%\}}, availabilityZones: [eu-west-1a]}" 2 7 "$rule"

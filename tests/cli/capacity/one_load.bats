@@ -91,7 +91,7 @@ EOF
     answers 3 '.decision | .is_new_cluster and .order.nodes == 6' \
         fleet --node-type m6i.2xlarge --tenants 20 --workload cpu=1,memory=2Gi --years 1 --method crude
     nines fleet --node-type m6i.2xlarge --workload cpu=1,memory=2Gi
-    says "Create 6 m6i.2xlarge nodes" # Its zonal volume needs a second node in its zone.
+    says "Create 3 m6i.2xlarge nodes"
 }
 
 @test "an init container keeps its request" {

@@ -86,7 +86,7 @@ objects() {
     eks "$APPS"
     # Three nodes offer 3 * 1,780m, and a tenant requests 200m + 250m.
     local load=(-f "$eks" --workload "cpu=250m,memory=512Mi,pods=3" --years 0.1
-        --set host.addons=null "$local_disks")
+        --set host.addons=null)
     nines fleet "$tenant" "${load[@]}" --tenants 1..30
     says "with up to 12 virtual clusters"
     says "Action For 13 virtual clusters, scale the apps pool from 5 to 6 nodes"

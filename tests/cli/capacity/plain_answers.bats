@@ -101,7 +101,7 @@ objects() {
 
 @test "a range of tenants has its orders in the JSON" {
     echo 'sync: {fromHost: {nodes: {enabled: true}}}' | file values.yaml
-    nines fleet "$BATS_TEST_TMPDIR/values.yaml" --nodes 6 --node-type m6i.xlarge --tenants 2..90 -o json
+    nines fleet "$BATS_TEST_TMPDIR/values.yaml" --nodes 3 --node-type m6i.xlarge --tenants 2..90 -o json
     valid configs/schema/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
     jq -e '.decision | .orders != [] and [.schedule[].cluster.nodes | tostring] == [.rows[].cells["nodes planned"]] and
         [.schedule[].tenants | tostring] == [.rows[].name]' <<<"$out"

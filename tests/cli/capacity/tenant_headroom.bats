@@ -236,12 +236,10 @@ nodePools: [{count: 1, capacity: {cpu: 8, memory: 32Gi}}]'
 }
 
 @test "a design that fails is not told to take a host so small that it spreads the pods" {
-    local faulty=(configs/designs/guide.yaml --tenants 2 "${local_disks/name=local/name=fast-ssd}")
-
-    fleet "${faulty[@]}" --set host.usage=0% --node-sizes 16x64Gi
+    fleet configs/designs/guide.yaml --tenants 2 --set host.usage=0% --node-sizes 16x64Gi
     holds '.nodes == 9 and .nodes_needed == {fit: 3, node_loss: 3, zone_loss: null}'
     holds '.capacity.zone_loss.is_enough == false and .node_sizes[0].nodes_needed.zone_loss == null'
-    fleet "${faulty[@]}" --set 'host.nodePools[0].count=1'
+    fleet configs/designs/guide.yaml --tenants 2 --set 'host.nodePools[0].count=1'
     holds '.capacity.zone_loss.nodes == 3 and .nodes_needed.zone_loss == null and .other_placements.with_one_down == 0'
 }
 

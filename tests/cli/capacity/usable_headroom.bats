@@ -19,10 +19,10 @@ setup() {
    resources: {requests: {cpu: 1, memory: 1Gi}}, volumeMounts: [{name: v, mountPath: /v}]}]}}}}
 EOF
     # A node holds 3 pods. So two nodes could run 6 tenants, but not 9.
-    nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 9 "$local_disks"
+    nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 9
     expect_code 3
     says "to have partial headroom for a zone outage. The headroom excludes"
-    nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 6 "$local_disks"
+    nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 6
     says "to have headroom for a zone outage."
     nines fleet "$tmp/db.yaml" --node-type 4x16Gi --tenants 9 --survive none
     expect_code 0
