@@ -28,7 +28,7 @@ TYPES = {
 FAILURES = "models/infra/failures"
 USUAL_EXIT_CODE = r"1 could not finish|2 invalid usage or (design|input)|130 interrupted"
 # The rows of coverage.def that behaviour.md or failure-modes.md describes more fully.
-COVERED_ELSEWHERE = {"R4", "R8", "R10", "R11", "R12", "R14", "R15", "R16",
+COVERED_ELSEWHERE = {"R1", "R4", "R7", "R8", "R10", "R11", "R12", "R14", "R15", "R16",
                      "E1", "E4", "E5", "E6", "E8", "E9", "E10", "E11", "E12"}
 
 
@@ -130,8 +130,7 @@ def commands() -> list[str]:
     page = ["# Commands",
             "`nines help COMMAND` and `man nines` print these texts, with examples. Flags "
             "and arguments may be in any order, and `--` ends the flags. This page "
-            "omits the [exit codes](output.md#exit-codes) that all commands share.",
-            f"The commands are {', '.join(f'[{name}](#{name})' for name in helps)}.",
+            "omits the [usual exit codes](output.md#exit-codes).",
             "## Shared flags",
             "These flags mean the same in several commands. The help of each command "
             "says which of them it takes.",
