@@ -189,28 +189,46 @@ static bool selects(const void *context, uint32_t n)
     return a->pod->source->reach.may[a->v->fleet->origin[n]];
 }
 
+/* Returns the nodes of a class that a pod's rules allow. Only a pod with rules needs
+ * the counts of `a`. The caller must end with close_scope. */
+static struct ha_sched_scope open_scope(struct asking *a, const struct ha_fleet_view *v,
+                                        const struct ha_fleet_pod *pod, uint32_t class)
+{
+    const struct ha_other_pod *source = pod->source;
+    struct ha_sched_scope scope = {class, NULL, a};
+
+    a->v = v;
+    a->pod = pod;
+    if (source != NULL && (source->tie != HA_UNTIED || source->peers.group != 0)) {
+        begin(a, v, pod);
+        scope.allows = allows;
+    } else if (source != NULL && !source->reach.allows_all) {
+        scope.allows = selects;
+    }
+    return scope;
+}
+
+static void close_scope(struct asking *a, const struct ha_sched_scope *scope)
+{
+    if (scope->allows == allows) {
+        count_peers(a, -1);
+    }
+}
+
 int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
                            const struct ha_fleet_pod *pod, struct ha_refusal *why)
 {
-    const bool has_rules = pod->source != NULL && (pod->source->tie != HA_UNTIED ||
-                                                   pod->source->peers.group != 0);
-    struct asking a; /* Only a pod with rules needs its counts. */
-    struct ha_sched_scope scope = {own_class(v->fleet, pod), NULL, &a};
+    const uint32_t class = own_class(v->fleet, pod);
     const uint64_t draw = ha_tenant_next(&(uint64_t){~pod->seed});
-
-    a.v = v;
-    a.pod = pod;
-    if (has_rules) {
-        begin(&a, v, pod);
-        scope.allows = allows;
-    } else if (pod->source != NULL && !pod->source->reach.allows_all) {
-        scope.allows = selects;
-    }
+    struct asking a;
+    struct ha_sched_scope scope = open_scope(&a, v, pod, class);
     int32_t node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, draw);
 
     if (node == HA_SCHED_NONE && pod->source != NULL) {
         scope.taint_class = HA_SCHED_ANY_CLASS;
-        node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, draw);
+        if (!ha_sched_class_has_all(v->sched, class)) {
+            node = ha_sched_place_load(v->sched, v->state, pod->load, &scope, draw);
+        }
     }
     if (node == HA_SCHED_NONE && why != NULL) {
         *why = ha_plain_refusal(v->sched, &v->fleet->arena, v->state, pod->load, &scope,
@@ -219,9 +237,7 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
             why->short_of = name_rule(v, pod->source);
         }
     }
-    if (has_rules) {
-        count_peers(&a, -1);
-    }
+    close_scope(&a, &scope);
     return node;
 }
 
@@ -559,16 +575,15 @@ uint32_t ha_fleet_list_allowed(const struct ha_fleet_view *v,
                                const struct ha_fleet_pod *pod, uint32_t *node)
 {
     struct asking a;
-    const struct ha_sched_scope scope = {HA_SCHED_ANY_CLASS, allows, &a};
+    const struct ha_sched_scope scope = open_scope(&a, v, pod, HA_SCHED_ANY_CLASS);
     uint32_t n_allowed = 0;
 
     SIM_CHECK(pod->source != NULL);
-    begin(&a, v, pod);
     for (uint32_t n = 0; n < ha_sched_n_nodes(v->sched); n++) {
         if (ha_sched_is_in_scope(v->sched, v->state, n, &scope)) {
             node[n_allowed++] = n;
         }
     }
-    count_peers(&a, -1);
+    close_scope(&a, &scope);
     return n_allowed;
 }

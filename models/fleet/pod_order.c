@@ -22,11 +22,12 @@ struct rank {
     int64_t key[N_KEYS];
 };
 
-/* Pods of a dump come first: those that have less choice, then the larger ones. */
+/* Pods of a dump come first: those that have less choice, then the larger ones. Equal
+ * ones keep their order. */
 static struct rank by_size(const struct ha_fleet_pod *pod)
 {
     const struct ha_other_pod *p = pod->source;
-    struct rank rank = {.key = {0, 0, ~(int64_t)pod->number}};
+    struct rank rank = {};
 
     if (p != nullptr) {
         rank.key[0] = 1 + p->tie;

@@ -18,7 +18,7 @@ void ha_sort_by_arrival(struct ha_fleet *f);
 
 /* Pods that are taken in a random order lie all over the memory. So a loop asks the
  * processor for the data of the pod that comes this many places later. */
-#define HA_PODS_AHEAD 4
+#define HA_PODS_AHEAD 8
 void ha_prefetch_pod(const struct ha_fleet_pod *pod);
 
 #endif

@@ -106,6 +106,11 @@ void ha_sched_list_classes(struct ha_sched *s, struct sim_arena *arena)
     }
 }
 
+bool ha_sched_class_has_all(const struct ha_sched *sched, uint32_t taint_class)
+{
+    return sched->list[list_of(taint_class)].n == sched->n_nodes;
+}
+
 /* ---- one node, exactly ---- */
 
 enum ha_sched_resource ha_sched_load_lacks(const struct ha_sched *s, const void *state,

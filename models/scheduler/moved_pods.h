@@ -147,6 +147,9 @@ struct ha_sched_scope {
 bool ha_sched_is_in_scope(const struct ha_sched *sched, const void *state,
                           uint32_t node, const struct ha_sched_scope *scope);
 
+/* Is every node in this class? It needs `places_loads`. */
+bool ha_sched_class_has_all(const struct ha_sched *sched, uint32_t taint_class);
+
 /* The node of a scope that kube-scheduler gives a pod, or HA_SCHED_NONE. The random
  * number `draw` decides among equally good nodes. It needs `places_loads`. */
 int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,

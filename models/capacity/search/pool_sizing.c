@@ -163,13 +163,13 @@ struct ha_host_size ha_sizing_start(const struct ha_size_test *test)
         double n = guess_count(test, i);
 
         /* A trial that fails by luck is the cheaper one, so the guide is the size that
-         * has just failed for the smaller load. Its luck does not grow with the
+         * has just failed for the smaller load. Its luck grows more slowly than the
          * load. */
         if (follows_smaller_load(test, i) && s->trials->needs_luck) {
             const double n_before = smaller_load_of(s)->needed[test->reserve].count[i];
             const double times = n / n_before;
 
-            n -= times * unit_of(test, i) + (times - 1) * luck_of(n_before);
+            n -= times * unit_of(test, i) + (times - 1) * luck_of(n_before) / 2;
             n = fmax(n, floor_of(test, i));
         }
         if (s->load[i].is_shared) { /* A smaller load has settled how the pods split. */
