@@ -9,6 +9,7 @@ current value that was not requested has a second row only if it wins. Any two r
 differ only in the varied value, and in the nodes and fixes that this value forces.
 """
 import collections
+import itertools
 import random
 import sys
 
@@ -25,6 +26,8 @@ FOR_ANY_SIZE = {"temporary-data", "no-readiness-probe", "no-budget", "spot-membe
 FORCED = {"shared-zone", "shared-node", "shared-domain", "rollout-skew", "failed-zone-counts",
           "blocked-drains", "quorum-budget", "uncounted-members", "pinned-zone",
           "zone-blind-copies"}
+# These repair the spread across zones that the random designs have.
+SELECTORS = {"no-selector", "wrong-selector"}
 
 
 def check_rows(question, answer):
@@ -52,6 +55,18 @@ def members_of(row):
     return row["quorum"]["members"] if row["quorum"] else 0
 
 
+def check_fixes(rows):
+    """A quorum is not spread across two zones. So beside other numbers of zones, only such a row
+    may keep a broken spread."""
+    in_two = [row for row in rows if row["zones"] == 2 and row["quorum"]]
+    fewer = {frozenset(row["fixes"]) - FORCED for row in in_two}
+    full = {frozenset(row["fixes"]) - FORCED for row in rows if row not in in_two}
+
+    assert len(fewer) <= 1 and len(full) <= 1, f"the fixes differ: {fewer | full}"
+    for some, every in itertools.product(fewer, full):
+        assert every - SELECTORS <= some <= every, f"two zones get {some}, and others {every}"
+
+
 def check_setup(question, advice):
     rows = advice["summary"]["rows"]
     now = next(row for row in rows if row["current"])
@@ -63,7 +78,7 @@ def check_setup(question, advice):
     assert rules <= FOR_ANY_SIZE | FORCED, f"the setup has {rules - FOR_ANY_SIZE - FORCED}"
     assert rules == {rule for row in rows for rule in row["fixes"]}, "a row has other fixes"
     if question.parameter != "store":  # Each store has findings of its own.
-        assert len({frozenset(row["fixes"]) - FORCED for row in inside}) <= 1, "the fixes differ"
+        check_fixes(inside)
     if question.parameter != "zones":
         assert {row["zones"] for row in inside} <= {advice["setup"]["zones"] or now["zones"]}, \
             "the zones differ"
