@@ -13,7 +13,8 @@ The seeds go through hosts with one, two and three zones. These laws hold on eve
 - The first slide has a subject, and the deck ends with `basis`.
 - Only its command names a flag of nines, a line of a file, a seed or a method.
 - The common part and the part that depends on the design add up to each row's downtime.
-- Each figure in a title or a row is a rounded value of the JSON.
+- Each figure in a title or a row is a rounded value of the JSON. In a cell with two lengths,
+  each risk is a sum of its ways.
 - No page of `changes` consists of one warning.
 
 The backup slides `survival`, `topology` and `inputs` keep the first three laws, and their titles
@@ -30,7 +31,7 @@ import subprocess
 import sys
 import xml.etree.ElementTree as ET
 from comparison_rows import key_of
-from itertools import takewhile
+from itertools import product, takewhile
 
 from followed_advice import block_yaml, main, random_application, random_host, random_vcluster
 from slide_titles import CHARTS, SECONDS, TIME, as_printed, block, times
@@ -115,9 +116,25 @@ def check_deck(names, folder=CHARTS):
     return pages
 
 
+def joined_risks(cell):
+    """Returns the two risks in a cell's text, if the longer ways add up to the first and the
+    shorter ones to the second. A way below 5% may count for the likeliest one instead."""
+    risks = [int(risk) for risk in re.findall(r"(\d+)% risk", cell.get("text", ""))]
+    shares = [100 * way["share"] for way in cell["ways"]]
+    if len(risks) != 2 or abs(sum(risks) - sum(shares)) > 1:
+        return []
+    likeliest = shares.index(max(shares))
+    choices = [{i, likeliest} if share < 5 else {i} for i, share in enumerate(shares)]
+    longer = (sum(share for share, place in zip(shares, places) if place < cut)
+              for places in product(*choices) for cut in range(1, len(shares)))
+    return risks if any(abs(share - risks[0]) <= 1 for share in longer) else []
+
+
 def values(tree, path=""):
     """Yields the numbers of a JSON tree, each with the unit that its key gives it."""
     if isinstance(tree, dict):
+        if "ways" in tree:
+            yield from (("percent", risk) for risk in joined_risks(tree))
         for key, item in tree.items():
             if key not in ("low", "confidence"):
                 yield from values(item, f"{path}/{key}/")
