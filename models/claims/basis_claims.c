@@ -4,6 +4,7 @@
 
 #include "models/claims/assumption_claims.h"
 #include "models/claims/rate_claims.h"
+#include "models/claims/rescue_claims.h"
 #include "models/text/short_list.h"
 
 static enum ha_figure_source source_of(const struct ha_closed_answer *a)
@@ -57,6 +58,7 @@ void ha_choose_basis_assumptions(struct ha_claims *list)
     ha_choose_notes(list, a->basis.notes.assumed);
     if (a->nodes == NULL) {
         ha_choose_notes(list, a->head.unread.other_store);
+        ha_choose_missing_rescue(list);
         ha_choose_range(list);
         ha_choose_cost_scope(list);
     }

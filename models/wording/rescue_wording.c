@@ -30,6 +30,6 @@ const char *ha_say_fencing_takes(struct ha_voice *v, const double *fencing_s)
 const char *ha_say_nobody_forces_quorum(struct ha_voice *v,
                                         const struct ha_no_terms *terms)
 {
-    return "Nobody forces a new quorum if one of two zones fails; try --recover-after "
-           "1h.";
+    return SAY("Nobody forces a new quorum if one of two zones fails%s.",
+               v->form == HA_FULL ? "; try --recover-after 1h" : "");
 }

@@ -10,8 +10,10 @@ their names. Beside the limits of deck_laws.py on type size and words, these law
 - The first slide names the subject.
 - A shell that runs the command of the last slide prints the same screen.
 - Each sentence of the screen's head is on the first slide, unless it is known to be no caveat.
+  A weakness that the recommended design shares with the current one has a column there instead.
 - The screen's Option is in the deck, and each of its assumptions is on `basis`.
 """
+import itertools
 import os
 import random
 import re
@@ -63,7 +65,7 @@ def question_of(rng, kind):
 def plain(text):
     """Returns a text on one line, without its hints on flags and lines of files."""
     hint = (r" \([^()]*(--|=|ml:\d|line \d)[^()]*\)"
-            r"|; specify the actual size, for example(?: --\S+ \S+)+(?=\.)")
+            r"|; (?:try|specify the actual size, for example)(?: --\S+ \S+)+(?=\.)")
     return re.sub(hint, "", " ".join(text.split()))
 
 
@@ -72,8 +74,11 @@ def labelled(screen, label):
 
 
 def check_caveats(screen, slides):
-    for sentence in re.split(r"(?<!est)(?<!vs)\. ", plain(screen.split("\n\n")[0]))[1:]:
+    head = re.split(r"(?<!est)(?<!vs)\. ", plain(screen.split("\n\n")[0]))
+    for before, sentence in itertools.pairwise(head):
         said = re.sub("^Cause: ", "", sentence.rstrip("."))
+        if said.endswith(" has the same weakness"):
+            said = "If a " + re.search(r"a (node|zone) (failure|outage)", before)[1]
         said = "unreliable" if said.startswith("Unreliable") else said
         assert said in slides[0] or re.match(NO_CAVEAT, said), f"slide 1 lacks: {sentence}"
     option = labelled(screen, "Option")

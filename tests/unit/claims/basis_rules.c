@@ -66,6 +66,12 @@ Test(basis_rules, a_deck_always_says_what_the_costs_cover)
           "notes_assume costs_cover");
 }
 
+Test(basis_rules, a_deck_says_that_nobody_rescues_two_zones)
+{
+    KINDS(ha_choose_basis_assumptions, w.row[0].design.rescue.waits_for_site = true,
+          "nobody_forces_quorum costs_cover");
+}
+
 #define EXCLUDES(change, text)                                                         \
     EXPECT(ha_choose_basis_exclusions, ha_say_all(&w.list, HA_PLAIN), text, change)
 #define ALWAYS "Performance under load; application bugs"
