@@ -61,7 +61,8 @@ static bool is_too_small(const struct ha_completion *c, const struct ha_design *
     const uint32_t n_pods = n_voters > 0 ? n_voters : w->replicas;
     const uint32_t n_needed =
         n_voters > 0 ? n_voters / 2 + 1 : ha_program_needs(ha_main_program(design, w));
-    uint32_t n_lost = c->needed.has_drain ? 2 : 1;
+    const bool needs_spare = c->has_spare_replica && w == design->vcluster.cp;
+    uint32_t n_lost = c->needed.has_drain || needs_spare ? 2 : 1;
 
     if (c->needed.loss == HA_SURVIVES_ZONE) {
         n_lost = (uint32_t)fmax(
@@ -245,7 +246,7 @@ static struct ha_waypoint *grow(struct ha_completion *c, struct ha_waypoint *w)
 
 /* ---- the whole ---- */
 
-bool ha_complete(struct ha_completion *c)
+static bool try_completion(struct ha_completion *c)
 {
     const struct ha_target *own =
         c->seed.target != NULL ? c->seed.target : c->path->start->variant.target;
@@ -283,4 +284,28 @@ bool ha_complete(struct ha_completion *c)
     }
     return ha_complete_nodes(c, variant, &own->design.host,
                              w->lint.design->host.workers.n_zones);
+}
+
+/* Can a silent etcd member restart the only replica that a failure leaves
+ * (silent_member.c)? Only the drills tell whether that takes the API down. */
+static bool may_lose_survivor(const struct ha_design *design)
+{
+    return design->has_control_plane && design->vcluster.store->has_pods &&
+           design->vcluster.cp->replicas < 3;
+}
+
+/* In today's zones, a further replica is an ordinary step. */
+bool ha_complete(struct ha_completion *c)
+{
+    const struct ha_completion input = *c;
+
+    if (try_completion(c)) {
+        return true;
+    }
+    if (!c->changes_zones || !may_lose_survivor(c->before)) {
+        return false;
+    }
+    *c = input;
+    c->has_spare_replica = true;
+    return try_completion(c);
 }

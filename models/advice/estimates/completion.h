@@ -45,6 +45,8 @@ struct ha_completion {
      * outside systems. */
     struct ha_words by_hand;
     bool changes_zones, changes_nodes;
+    /* If true, the control plane has a replica more than counting calls for. */
+    bool has_spare_replica;
     /* The `rule` of the first change that was made (see struct ha_step). */
     const char *rule;
     /* The name of a further manual fix, such as "let web run in all zones", or NULL. */

@@ -39,6 +39,19 @@ follow() {
     "$root/tests/oracle/advised_designs.py" "$NINES" 6 8 "${short[@]}" # more: make soak-advice
 }
 
+@test "two replicas before a deployed etcd get a third one with the third zone" {
+    host on-prem a,b 3
+    file values.yaml <<END
+controlPlane:
+  backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}}
+  statefulSet:
+    highAvailability: {replicas: 2}
+END
+    answers 3 '.advice | .survive.met_after_steps and
+        any(.set[]; . == "controlPlane.statefulSet.highAvailability.replicas=3")' \
+        run values.yaml -f host.yaml --survive zone -j 1 --precision 50%
+}
+
 @test "five members get three zones, five nodes and a spread rule" {
     host aws a,b 2
     answers 3 '(.designs | length) == 2 and (.advice.summary |
