@@ -101,7 +101,7 @@ bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
     plot_block(chart, "inputs", "row least_s most_s key input");
     row[0] = put_bar(chart, 0, "all", all, range.downtime_s.low, range.downtime_s.high);
     for (uint32_t i = 1; i <= n; i++) {
-        const struct ha_input_effect *in = &range.input[i - 1];
+        const struct ha_input *in = &range.input[i - 1];
         const double high_s = fmax(in->at_low_s, in->at_high_s);
         const struct ha_param_value *value =
             &f->target->design.catalog.value[in->param];

@@ -88,7 +88,7 @@ static void add_inputs(struct cli_document *doc, const struct ha_finding *findin
     doc->last->column[0].least = 32;
     doc->last->column[1].is_right = true;
     for (uint32_t i = 0; i < range.n && i < MOST_ROWS; i++) {
-        const struct ha_input_effect *input = &range.input[i];
+        const struct ha_input *input = &range.input[i];
         const struct ha_param_value *value =
             &finding->target->design.catalog.value[input->param];
 

@@ -139,7 +139,7 @@ static json_t *inputs(const struct ha_finding *f, const struct ha_input_range *r
     json_t *list = json_array();
 
     for (uint32_t i = 0; i < range->n; i++) {
-        const struct ha_input_effect *input = &range->input[i];
+        const struct ha_input *input = &range->input[i];
         const struct ha_param_value *value =
             &f->target->design.catalog.value[input->param];
         json_t *object = json_object();

@@ -221,15 +221,15 @@ static double downtime_s(const struct law *law, const double *factor)
     return fmin(sum_s, law->year_s);
 }
 
-static double effect_s(const struct ha_input_effect *input)
+static double effect_s(const struct ha_input *input)
 {
     return fabs(input->at_high_s - input->at_low_s);
 }
 
 static int by_effect(const void *left, const void *right)
 {
-    const struct ha_input_effect *a = left;
-    const struct ha_input_effect *b = right;
+    const struct ha_input *a = left;
+    const struct ha_input *b = right;
 
     if (effect_s(a) != effect_s(b)) {
         return effect_s(a) < effect_s(b) ? 1 : -1;
@@ -247,7 +247,7 @@ static void fill_inputs(const struct law *law, struct ha_input_range *out)
     }
     for (int p = 0; p < HA_N_PARAMS; p++) {
         const struct ha_param_value *value = &law->entry[p];
-        struct ha_input_effect input = {.param = (enum ha_param)p};
+        struct ha_input input = {.param = (enum ha_param)p};
 
         factor[p] = factor_at(value, -END_Z);
         input.at_low_s = downtime_s(law, factor);
@@ -284,7 +284,8 @@ static void fill_quantiles(const struct law *law, struct ha_input_range *out)
         for (uint32_t i = 0; i < n; i++) {
             const enum ha_param p = out->input[i].param;
 
-            factor[p] = factor_at(&law->entry[p], gsl_cdf_ugaussian_Pinv(point[i]));
+            factor[p] =
+                factor_at(&law->entry[p], gsl_cdf_ugaussian_Pinv(point[i]));
         }
         sum_s[k] = downtime_s(law, factor);
     }
@@ -324,8 +325,8 @@ static void add_measured(const struct law *law, const struct sim_service_result 
         const double high = 1 + e.value * (factor_at(value, END_Z) - 1);
 
         out->input[out->n++] =
-            (struct ha_input_effect){(enum ha_param)p, law->total_s * fmax(low, 0),
-                                     law->total_s * fmax(high, 0)};
+            (struct ha_input){(enum ha_param)p, law->total_s * fmax(low, 0),
+                              law->total_s * fmax(high, 0)};
     }
     qsort(out->input, out->n, sizeof(*out->input), by_effect);
 }

@@ -15,7 +15,7 @@
 
 /* A catalogue entry, and the downtime a year with its value at either end of its range,
  * all others at their best estimate. */
-struct ha_input_effect {
+struct ha_input {
     enum ha_param param;
     double at_low_s, at_high_s;
 };
@@ -29,7 +29,7 @@ struct ha_input_range {
     const char *beside;
     const char *left_out; /* a sentence, if a design can have no range; else NULL */
     uint32_t n;
-    struct ha_input_effect input[HA_N_PARAMS]; /* largest effect first */
+    struct ha_input input[HA_N_PARAMS]; /* largest effect first */
 };
 
 /* Fills the range for the judged service. It takes no simulation. */

@@ -187,7 +187,7 @@ static bool soak_range(void)
 
         all_hold = isfinite(play(files[d], NULL, &range, value)) && all_hold;
         for (uint32_t i = 0; i < N_INPUTS && i < range.n; i++) {
-            const struct ha_input_effect *input = &range.input[i];
+            const struct ha_input *input = &range.input[i];
             const enum ha_param p = input->param;
 
             all_hold =

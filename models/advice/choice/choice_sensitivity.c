@@ -94,8 +94,7 @@ static void note(struct search *s, enum ha_param param, bool is_high, uint32_t o
 static double growth(const struct ha_input_range *range, enum ha_param param,
                      bool is_high)
 {
-    for (const struct ha_input_effect *in = range->input; in < range->input + range->n;
-         in++) {
+    for (const struct ha_input *in = range->input; in < range->input + range->n; in++) {
         if (in->param == param) {
             return (is_high ? in->at_high_s : in->at_low_s) / range->downtime_s.value -
                    1;

@@ -36,7 +36,7 @@
 
 /* ---- together or alone ---- */
 
-static enum ha_reach reach_of_cause(const char *name)
+enum ha_reach ha_cause_reach(const char *name)
 {
     const enum ha_fm mode = ha_cause_mode(name);
 
@@ -67,7 +67,7 @@ static void sum_reaches(struct ha_fleet_part *part)
             ha_downtime_s(&part->result, s->cause[i].unavailability);
 
         if (e.is_known) {
-            part->reach_s[reach_of_cause(s->cause[i].name)] += e.value;
+            part->reach_s[ha_cause_reach(s->cause[i].name)] += e.value;
         }
     }
 }

@@ -19,6 +19,7 @@ enum ha_reach {
     HA_REACH_ONE,  /* one alone */
     HA_N_REACHES
 };
+enum ha_reach ha_cause_reach(const char *name);
 
 /* An outage of one virtual cluster after the loss of a zone, from drills. */
 struct ha_fleet_outage {
