@@ -357,12 +357,20 @@ static bool admits_clients(const struct scene *s)
     return has_client ? does : admits_client(s, nullptr);
 }
 
+static bool admits_ingress(const struct scene *s)
+{
+    return !isolates(s->policy, false) || (admits_peers(s) && admits_clients(s));
+}
+
+static bool admits_egress(const struct scene *s)
+{
+    return !isolates(s->policy, true) ||
+           is_admitted(s, (struct flow){.is_egress = true});
+}
+
 static bool admits_all(const struct scene *s)
 {
-    return is_of_kubernetes(s->policy) &&
-           (!isolates(s->policy, false) || (admits_peers(s) && admits_clients(s))) &&
-           (!isolates(s->policy, true) ||
-            is_admitted(s, (struct flow){.is_egress = true}));
+    return is_of_kubernetes(s->policy) && admits_ingress(s) && admits_egress(s);
 }
 
 enum ha_bearing ha_bearing_of_network_policy(struct ha_design *design,
