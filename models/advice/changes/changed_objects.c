@@ -52,7 +52,7 @@
 struct walk {
     struct sim_arena *arena;
     const char *key, *kind; /* of the document */
-    uint64_t hash;
+    uint64_t hash, hash_of_empty_values;
     bool differs;
     bool acts;                         /* a field differs that the model reads */
     const char *field;                 /* the first that is not judged */
@@ -191,6 +191,29 @@ static void compare_texts(struct walk *w, struct step at, const char *a, const c
     }
 }
 
+/* Tells apart the values that have no text. */
+static const char *form_of(const struct ha_yaml *node)
+{
+    static const char *const form[] = {
+        [HA_YAML_SCALAR] = "''", [HA_YAML_LIST] = "[]", [HA_YAML_MAP] = "{}"};
+
+    if (ha_yaml_is_null(node)) {
+        return node != NULL ? "null" : "";
+    }
+    return form[node->kind];
+}
+
+/* An empty value can act: `selector: {}` selects all pods, and no selector none. */
+static void compare_forms(struct walk *w, struct step at, const struct ha_yaml *a,
+                          const struct ha_yaml *b)
+{
+    if (w->arena != NULL && text_of(a)[0] == '\0' && text_of(b)[0] == '\0' &&
+        strcmp(form_of(a), form_of(b)) != 0) {
+        w->hash_of_empty_values += ha_fingerprint_text(
+            sim_arena_printf(w->arena, "%s %s=%s", w->key, at.path, form_of(b)));
+    }
+}
+
 static void compare(struct walk *w, struct step at, const struct ha_yaml *a,
                     const struct ha_yaml *b);
 
@@ -241,6 +264,7 @@ static void compare(struct walk *w, struct step at, const struct ha_yaml *a,
         return;
     }
     compare_texts(w, at, text_of(a), text_of(b));
+    compare_forms(w, at, a, b);
     if (must_be_string(w, at)) {
         w->unquoted[0] = is_number_or_boolean(a) ? a : w->unquoted[0];
         w->unquoted[1] = is_number_or_boolean(b) ? b : w->unquoted[1];
@@ -403,6 +427,7 @@ ha_changed_objects_find(struct sim_arena *arena, const struct ha_design_request 
     struct pairs all = {arena,
                         .doc = {ha_yaml_new_list(arena), ha_yaml_new_list(arena)}};
     struct ha_changed_objects found = {.n = 0};
+    uint64_t hash_of_empty_values = 0;
 
     ha_intern_init(&all.keys, arena);
     ha_intern_init(&found.keys, arena);
@@ -425,10 +450,12 @@ ha_changed_objects_find(struct sim_arena *arena, const struct ha_design_request 
 
         compare(&w, (struct step){.path = "", .key = ""}, old, now);
         found.hash += w.hash;
+        hash_of_empty_values += w.hash_of_empty_values;
         if (w.differs) {
             add_change(&found, w, old, now);
         }
     }
+    found.hash = found.hash != 0 ? found.hash : hash_of_empty_values;
     return found;
 }
 

@@ -44,7 +44,8 @@ struct ha_changed_objects {
     uint32_t n;
     struct ha_changed_object *item;
     /* A hash of all differences, except for image tags and the values of Secrets. It
-     * stays the same if both revisions get the same further change. */
+     * stays the same if both revisions get the same further change. Empty values count
+     * only if nothing else differs, because users have stored the ids made from it. */
     uint64_t hash;
     /* True if the change affects more than links, namely the pods, their numbers or
      * rules, or the host cluster. */

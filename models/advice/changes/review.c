@@ -18,6 +18,7 @@
  */
 #include "models/advice/changes/review.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "models/lint/migration.h"
@@ -26,6 +27,7 @@
 #include "models/readers/input/folder.h"
 #include "models/readers/merge/config_file.h"
 #include "models/text/printable.h"
+#include "models/text/tree_hash.h"
 #include "models/text/units.h"
 #include "sim/check.h"
 
@@ -182,6 +184,32 @@ static void review_values(struct ha_review *r, const struct ha_design_request *b
     }
 }
 
+static void identify(struct ha_review *r)
+{
+    const struct ha_yaml *list = r->accept_list;
+    uint64_t hash = r->changed.hash;
+
+    for (uint32_t i = 0; i < r->unread.n; i++) {
+        hash += ha_fingerprint_text(r->unread.entry[i].bytes);
+    }
+    r->id = TEXT("%08x", (unsigned)(hash >> 32U));
+    r->accepted = NULL;
+    for (uint32_t i = 0; list != NULL && i < ha_yaml_count(list); i++) {
+        if (strcmp(ha_yaml_text_at(list->item[i], "change"), r->id) == 0) {
+            r->accepted = ha_yaml_text_at(list->item[i], "reason");
+        }
+    }
+}
+
+void ha_review_extend_id(struct ha_review *r, uint64_t hash)
+{
+    if (r->unread.n == 0) {
+        ha_intern_init(&r->unread, r->arena);
+    }
+    (void)ha_intern_text(&r->unread, TEXT("%016" PRIx64, hash));
+    identify(r);
+}
+
 int ha_review_begin(struct ha_review *r, struct sim_arena *arena,
                     const struct ha_design_request *before,
                     const struct ha_design_request *after, struct sim_err *err)
@@ -190,13 +218,9 @@ int ha_review_begin(struct ha_review *r, struct sim_arena *arena,
     const int code = ha_config_read_accepted(arena, after->config, &list, err);
 
     *r = (struct ha_review){.arena = arena,
-                            .changed = ha_changed_objects_find(arena, before, after)};
-    r->id = TEXT("%08x", (unsigned)(r->changed.hash >> 32U));
-    for (uint32_t i = 0; code == 0 && i < ha_yaml_count(list); i++) {
-        if (strcmp(ha_yaml_text_at(list->item[i], "change"), r->id) == 0) {
-            r->accepted = ha_yaml_text_at(list->item[i], "reason");
-        }
-    }
+                            .changed = ha_changed_objects_find(arena, before, after),
+                            .accept_list = code == 0 ? list : NULL};
+    identify(r);
     for (uint32_t i = 0; i < r->changed.n; i++) {
         review_object(r, &r->changed.item[i]);
     }

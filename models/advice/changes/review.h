@@ -33,6 +33,8 @@ struct ha_review {
     const char *id; /* The id by which .nines.yaml can accept this change. */
     /* The reason that .nines.yaml gives for accepting the change, or NULL. */
     const char *accepted;
+    const struct ha_yaml *accept_list; /* The list `accept` of that file, or NULL. */
+    struct ha_intern unread; /* The hashes of the unread entries that the id covers. */
     /* If doubts keep the change from passing, the user can resolve them with these
      * settings. */
     struct ha_words doubts;
@@ -44,6 +46,10 @@ struct ha_review {
                                   const struct ha_design_request *before,
                                   const struct ha_design_request *after,
                                   struct sim_err *err);
+
+/* Makes the id cover the hash of a new unread entry, and checks again whether the
+ * change is accepted. A hash counts once, however many services have that entry. */
+void ha_review_extend_id(struct ha_review *review, uint64_t hash);
 
 /* These two record that the model has read an object, so that the verdict takes the
  * object's changes into account. The first takes one object, which may be NULL. The

@@ -7,7 +7,8 @@
  * Two entries are the same if they have one hash. It covers the entry's key, its
  * bearing, and what it stands for: the field's value, or else the object, or else the
  * file. Unlike in changed_objects.c, an empty value counts, because `ingress: [{}]`
- * admits all traffic, and `ingress: []` admits none.
+ * admits all traffic, and `ingress: []` admits none. The hash of a new entry goes
+ * into the id of the change, so that accepting one entry accepts no other.
  *
  * Network policies add up. One that is still unread may cut off more traffic once
  * another has gone, so it then counts as changed.
@@ -215,9 +216,12 @@ const struct ha_change_harm *ha_review_unread(struct ha_review *r,
         if (!is_unread(e) || (is_new_service && is_of_unchanged_object(r, e))) {
             continue;
         }
-        if (!take_match(&old, hash_of_entry(&scratch, e)) ||
+        const uint64_t hash = hash_of_entry(&scratch, e);
+
+        if (!take_match(&old, hash) ||
             (has_fewer_policies && e->bearing == HA_BEARS_traffic)) {
             first = ha_review_worse(first, add_harm(r, &scratch, *e));
+            ha_review_extend_id(r, hash);
         }
     }
     sim_arena_clear(&scratch);

@@ -130,6 +130,33 @@ paste_lines() {
     gate 0 '.verdict == "undecided" and .accepted != null'
 }
 
+@test "accepting a change of empty values accepts no other" {
+    for replicas in 2 3; do # alone, and beside another change
+        { part web 2; policy p 'ingress: [{}]'; } >old.yaml
+        { part web $replicas; policy p 'ingress: [{from: [{podSelector: {}}]}]'; } >new.yaml
+        paste_lines
+        gate 0 '.verdict == "undecided" and .accepted != null'
+        { part web $replicas; policy p 'ingress: []'; } >new.yaml
+        gate 4 '.accepted == null'
+        rm .nines.yaml
+    done
+    # These budgets are read, and an empty selector makes them block every drain.
+    budget='--- {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: b}, spec: {maxUnavailable: 0}}'
+    { part web 2; echo "$budget"; echo "${budget/name: b/name: c}"; } >old.yaml
+    sed '/name: b}/s/spec: {/&selector: {}, /' old.yaml >new.yaml
+    paste_lines
+    gate 0 '.verdict == "worse" and .accepted != null'
+    sed '/name: c}/s/spec: {/&selector: {}, /' old.yaml >new.yaml
+    gate 3 '.accepted == null'
+}
+
+@test "an id that 0.18.0 printed still accepts its change, whatever empty values it has" {
+    store 'volumeClaimTemplates: [{metadata: {name: data}}],' >old.yaml
+    store '' 'volumes: [{name: data, emptyDir: {}}]' >new.yaml
+    echo 'accept: [{change: 8bc0efa8, reason: it is a cache}]' >.nines.yaml
+    gate 0 '.verdict == "worse" and .accepted != null'
+}
+
 @test "unread input that stays the same passes, also beside a new service" {
     class='--- {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: c}, scheduling: {nodeSelector: {zone: a}}}'
     { part web 2 '' 'runtimeClassName: c'; policy deny 'podSelector: {}'; echo "$class"; } >old.yaml
