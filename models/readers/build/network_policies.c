@@ -23,6 +23,7 @@
 #include "models/readers/apps/app_objects.h"
 #include "models/specs/selector.h"
 #include "models/text/shown_values.h"
+#include "models/text/yaml_queries.h"
 
 /* Parts of the names of ports. A port with any other name is for peers and clients. */
 #define SIDE_PORTS   "metric|prometheus|exporter|monitor|jmx|health|probe|admin|debug"
@@ -116,21 +117,16 @@ static enum match selects(const struct scene *s, const struct ha_yaml *policy)
 static bool isolates(const struct ha_yaml *policy, bool is_egress)
 {
     const struct ha_yaml *types = ha_yaml_at(policy, "spec.policyTypes");
-    bool does = ha_yaml_count(types) == 0 &&
-                (!is_egress || ha_yaml_count(ha_yaml_at(policy, "spec.egress")) > 0);
 
-    for (uint32_t i = 0; i < ha_yaml_count(types); i++) {
-        does |= ha_is_among(ha_yaml_text(types->item[i], ""),
-                            is_egress ? "Egress" : "Ingress");
+    if (ha_yaml_count(types) > 0) {
+        return ha_list_has(types, is_egress ? "Egress" : "Ingress");
     }
-    return does;
+    return !is_egress || ha_yaml_count(ha_yaml_at(policy, "spec.egress")) > 0;
 }
 
 static bool selects_all(const struct ha_yaml *selector)
 {
-    const struct ha_yaml *labels = ha_yaml_get(selector, "matchLabels");
-
-    return (ha_yaml_is_null(labels) || labels->n == 0) &&
+    return ha_yaml_is_empty(ha_yaml_get(selector, "matchLabels")) &&
            ha_yaml_count(ha_yaml_get(selector, "matchExpressions")) == 0;
 }
 
