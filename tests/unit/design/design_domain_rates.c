@@ -40,6 +40,8 @@ static int try(const char *text)
     static int n; /* A path is read once a process. */
     const char *file =
         design_test_file(sim_arena_printf(&arena, "rates-%d.yaml", n++), text);
+
+    ha_design_release(&design_test.design);
     const int code = design_test_load(&file, 1, nullptr, 0, 0);
 
     return code != 0 ? code : ha_named_parts_check(&design, 1, &design_test.err);

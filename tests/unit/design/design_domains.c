@@ -36,6 +36,7 @@ static int try(const char *text, const char *set, int32_t replicas)
     static int n; /* a path is read once a process */
     const char *file = design_test_file(TEXT("domains-%d.yaml", n++), text);
 
+    ha_design_release(&design_test.design);
     return design_test_load(&file, 1, &set, set != nullptr, replicas);
 }
 
