@@ -41,6 +41,22 @@ static void fix_surge(struct ha_lint *lint, const struct ha_lint_pods *pods)
     ha_lint_name_fix(lint, "roll out @ without surge pods");
 }
 
+/* Does the constraint count old and new pods together, while no other rule keeps them
+ * apart? */
+static bool may_be_skewed(const struct ha_lint *lint, const struct ha_lint_pods *pods,
+                          const struct ha_yaml *item, const char *key)
+{
+    const struct ha_workload *w = pods->workload;
+    const bool surges = !w->is_statefulset && w->max_surge > 0 && !pods->is_dns;
+    const bool is_spread = ha_yaml_get(item, "whenUnsatisfiable") != NULL;
+    const bool counts_by_revision =
+        ha_workload_revision_key(w) != NULL &&
+        ha_yaml_count(ha_yaml_get(item, "matchLabelKeys")) > 0;
+
+    return surges && is_spread && !counts_by_revision && !ha_lint_is_apart(pods, key) &&
+           !ha_seating_repels_more(lint->seating, w);
+}
+
 static void check_constraint(struct ha_lint *lint, const struct ha_lint_pods *pods,
                              const struct ha_yaml *item, const char *path,
                              const char *what)
@@ -48,21 +64,13 @@ static void check_constraint(struct ha_lint *lint, const struct ha_lint_pods *po
     const struct ha_workload *w = pods->workload;
     const char *key = ha_yaml_text_at(item, "topologyKey");
     struct ha_level level;
-    const bool is_known = ha_level_of_key(&lint->design->host, key, &level);
-    const bool is_node = level.kind == HA_LEVEL_NODE;
-    const bool surges = !w->is_statefulset && w->max_surge > 0 && !pods->is_dns;
-    const bool is_spread = is_known && ha_yaml_get(item, "whenUnsatisfiable") != NULL;
-    const bool counts_by_revision =
-        ha_workload_revision_key(w) != NULL &&
-        ha_yaml_count(ha_yaml_get(item, "matchLabelKeys")) > 0;
 
     (void)what;
-    if (!surges || !is_spread || counts_by_revision) {
+    if (!ha_level_of_key(&lint->design->host, key, &level) ||
+        !may_be_skewed(lint, pods, item, key)) {
         return;
     }
-    if (ha_lint_is_apart(pods, key) || ha_seating_repels_more(lint->seating, w)) {
-        return;
-    }
+    const bool is_node = level.kind == HA_LEVEL_NODE;
     const uint32_t n = ha_units_of(lint->seating, w, level).n;
     const uint32_t needed = ha_program_needs(ha_main_program(lint->design, w));
 
