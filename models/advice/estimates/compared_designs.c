@@ -9,6 +9,7 @@
 #include "models/lint/misplaced_volumes.h"
 #include "models/readers/build/host_notes.h"
 #include "models/variants/parameters/vary_domain.h"
+#include "models/variants/shared_store.h"
 
 #define TEXT(...) sim_arena_printf(e->arena, __VA_ARGS__)
 
@@ -176,11 +177,16 @@ static void add_seeds(struct ha_estimates *e, const struct ha_comparison *c)
 }
 
 /* A doubt about the host, the failure data or the load balancer has no bearing on the
- * number of pods. */
-static const struct ha_guess *varied_guess(const struct ha_design *design)
+ * number of pods. Nor has one about an etcd that the sample replaces under both
+ * readings. A doubt without a second reading may decide whether it is replaced. */
+static const struct ha_guess *varied_guess(const struct ha_estimates *e,
+                                           const struct ha_design *design)
 {
+    const bool is_replaced = e->all->has_sample && ha_needs_sample(design);
+
     for (uint32_t i = 0; i < design->n_guesses; i++) {
         if (design->guess[i].workload == ha_design_varied(design) &&
+            (!is_replaced || design->guess[i].other == nullptr) &&
             strncmp(design->guess[i].taken, "host.", strlen("host.")) != 0 &&
             ha_setting_below(design->guess[i].taken, "catalog") == NULL &&
             ha_setting_below(design->guess[i].taken, "loadBalancer") == NULL) {
@@ -210,11 +216,11 @@ static void find_question(struct ha_estimates *e)
             replicas_differ = true;
             /* A single pod raises no doubt; its rivals may. */
             questioned =
-                varied_guess(questioned) != NULL ? questioned : &target->design;
+                varied_guess(e, questioned) != NULL ? questioned : &target->design;
         }
     }
-    if (replicas_differ && varied_guess(questioned) != NULL) {
-        e->premises.question = varied_guess(questioned);
+    if (replicas_differ && varied_guess(e, questioned) != NULL) {
+        e->premises.question = varied_guess(e, questioned);
         e->premises.questioned = questioned;
         e->wishes.path.is_one_block = true; /* no paid step rests on the assumption */
     }

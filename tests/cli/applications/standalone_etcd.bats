@@ -42,6 +42,24 @@ sample=configs/applications/etcd.yaml
     etcd 1 '' | cmp - "$t/kv.yaml"
 }
 
+@test "a doubt about a hostPath holds back the advice only if the etcd is not replaced" {
+    local peers=kv-0=http://kv-0.kv:2380,kv-1=http://kv-1.kv:2380,kv-2=http://kv-2.kv:2380
+
+    while read -r expected recommended cluster settings; do
+        file kv.yaml <<<"{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kv}, spec: {replicas: 3,
+            selector: {matchLabels: {app: kv}}, template: {metadata: {labels: {app: kv}}, spec: {
+            containers: [{name: a, image: etcd, args: [--data-dir=/kv, '--initial-cluster=$cluster'],
+            volumeMounts: [{name: d, mountPath: /kv}]}], volumes: [{name: d, hostPath: {path: /kv}}]}}}}"
+        answers "$expected" "[.advice.summary.rows[] | select(.recommended) | .quorum.members] == $recommended" \
+            compare "$t/kv.yaml" --replicas 3,5 --survive zone --years 0.1 --method crude ${settings:+--set "$settings"}
+    done <<ROWS
+3 [3] default=http://kv:2380
+3 [3] default=http://kv:2380 workloads.kv.pinned=true
+3 [3] default=http://kv:2380 workloads.kv.pinned=false
+4 [] $peers
+ROWS
+}
+
 @test "a cluster without volumes keeps its row, beside the sample of its size" {
     nines compare tests/data/comparisons/etcd-on-empty-dir.yaml --replicas 3,5 --precision 50% --export "json=$t/answer"
     jq -e '[.advice.summary.rows[] | [.quorum.members, .survives, .recommended]]
