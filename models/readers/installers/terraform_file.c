@@ -105,13 +105,14 @@ static struct ha_yaml *tidy(struct sim_arena *arena, const struct ha_yaml *node,
         struct ha_yaml *value =
             is_kept(e->value, mask) ? tidy(arena, e->value, mask) : nullptr;
 
+        if (value == nullptr || (value->kind == HA_YAML_LIST && value->n == 0)) {
+            continue;
+        }
         if (ha_yaml_count(value) == 1 && value->item[0]->kind == HA_YAML_MAP &&
             !ha_is_among(e->key, REPEATED_BLOCKS)) {
             value = value->item[0];
         }
-        if (value != nullptr && (value->kind != HA_YAML_LIST || value->n > 0)) {
-            ha_yaml_push_entry(arena, out, e->key, e->place, value);
-        }
+        ha_yaml_push_entry(arena, out, e->key, e->place, value);
     }
     return out;
 }
