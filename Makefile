@@ -165,6 +165,8 @@ $(B)/libsim.a: $(SIM_OBJ)
 
 $(foreach d,$(HOT_DIRS),$(B)/$(d)/%.o): OPT_HOT = $(OPT_HOT_$(VARIANT))
 $(foreach d,$(COLD_DIRS),$(B)/$(d)/%.o): OPT_HOT = $(OPT_COLD_$(VARIANT))
+# Only its static functions pass vectors, so their ABI does not matter.
+$(B)/models/scheduler/load_search.o: WARN += -Wno-psabi
 $(B)/%.o: %.c Makefile | $(B)/compiler-checked
 	@mkdir -p $(@D)
 	@echo "CC $<"

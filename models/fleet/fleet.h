@@ -66,7 +66,15 @@ struct ha_fleet_pod {
     bool is_new;
     bool is_raised; /* Its priority is higher than that of its source. */
     bool is_mixed_in; /* It is an assumed pod that arrives among the listed ones. */
+    bool is_free; /* Its source runs, may use every node, and has no tie or peers. */
 };
+
+/* Returns the source of a pod, or NULL if that has no say in where the pod goes. Most
+ * have none, and in a large cluster each look at a source waits for the memory. */
+static inline const struct ha_other_pod *ha_rules_of(const struct ha_fleet_pod *pod)
+{
+    return pod->is_free ? NULL : pod->source;
+}
 
 /* The Pods of a dump that get a higher priority than they have. */
 struct ha_raised_pods {
@@ -148,7 +156,7 @@ struct ha_fleet {
     /* By node: what its pods request that take no other node after it has failed, alone
      * (0) or with its zone (1). It is known once that loss has been played. */
     int64_t (*staying)[2][HA_SCHED_N_RESOURCES];
-    struct ha_preemptions *preemptions; /* what replay.c has found out; or NULL */
+    struct ha_preemptions *preemptions; /* what victims.c has found out; or NULL */
     enum ha_reserve survive; /* as in the order */
     const char *domain;      /* likewise */
     bool needs_no_spare;     /* likewise */
@@ -271,10 +279,11 @@ const char *ha_fleet_name_shortage(const struct ha_fleet_view *v,
                                    const struct ha_fleet_pod *pod, const int64_t *asked,
                                    const char *short_of);
 
-/* Lists the nodes that the rules of a dump's pod allow, full or not. Returns their
- * number. */
-uint32_t ha_fleet_list_allowed(const struct ha_fleet_view *v,
-                               const struct ha_fleet_pod *pod, uint32_t *node);
+/* Calls `visit` for the nodes that the rules of a dump's pod allow, full or not, until
+ * it returns false. */
+void ha_fleet_visit_allowed(const struct ha_fleet_view *v,
+                            const struct ha_fleet_pod *pod,
+                            bool (*visit)(void *context, uint32_t node), void *context);
 
 /* Can new nodes be like node n? Nobody buys control plane nodes for capacity. */
 bool ha_fleet_is_copied(const struct ha_fleet *f, uint32_t n);

@@ -135,7 +135,7 @@ static double tolerated_s(const struct loss *l, const struct ha_fleet_pod *pod)
     double seconds = 0;
 
     if (host_of(f)->keeps_pods ||
-        (l->out.is_zone && pod->source != NULL && pod->source->tie != HA_UNTIED)) {
+        (l->out.is_zone && ha_rules_of(pod) != NULL && pod->source->tie != HA_UNTIED)) {
         return -1;
     }
     if (pod->pod == HA_SCHED_NONE) {

@@ -83,6 +83,12 @@ void ha_fleet_list_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
     f->listed[f->n_listed++] = pod;
 }
 
+static bool is_free(const struct ha_other_pod *p)
+{
+    return !p->is_pending && p->node >= 0 && p->zone >= 0 && p->reach.allows_all &&
+           p->tie == HA_UNTIED && p->peers.group == 0;
+}
+
 static void list_pod(struct ha_fleet *f, const struct ha_sched_load *load,
                      uint32_t node, const struct ha_other_pod *source, bool is_raised)
 {
@@ -95,6 +101,7 @@ static void list_pod(struct ha_fleet *f, const struct ha_sched_load *load,
 
     if (source != NULL) {
         pod.priority = is_raised ? f->raised->priority : source->priority;
+        pod.is_free = is_free(source);
     }
     const bool arrives = source != NULL && source->arrival != HA_POD_STAYS;
 

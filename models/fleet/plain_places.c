@@ -194,7 +194,7 @@ static bool selects(const void *context, uint32_t n)
 static struct ha_sched_scope open_scope(struct asking *a, const struct ha_fleet_view *v,
                                         const struct ha_fleet_pod *pod, uint32_t class)
 {
-    const struct ha_other_pod *source = pod->source;
+    const struct ha_other_pod *source = ha_rules_of(pod);
     struct ha_sched_scope scope = {class, NULL, a};
 
     a->v = v;
@@ -571,19 +571,18 @@ bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
         &t->design->host);
 }
 
-uint32_t ha_fleet_list_allowed(const struct ha_fleet_view *v,
-                               const struct ha_fleet_pod *pod, uint32_t *node)
+void ha_fleet_visit_allowed(const struct ha_fleet_view *v,
+                            const struct ha_fleet_pod *pod,
+                            bool (*visit)(void *context, uint32_t node), void *context)
 {
     struct asking a;
     const struct ha_sched_scope scope = open_scope(&a, v, pod, HA_SCHED_ANY_CLASS);
-    uint32_t n_allowed = 0;
 
     SIM_CHECK(pod->source != NULL);
     for (uint32_t n = 0; n < ha_sched_n_nodes(v->sched); n++) {
-        if (ha_sched_is_in_scope(v->sched, v->state, n, &scope)) {
-            node[n_allowed++] = n;
+        if (ha_sched_is_in_scope(v->sched, v->state, n, &scope) && !visit(context, n)) {
+            break;
         }
     }
     close_scope(&a, &scope);
-    return n_allowed;
 }

@@ -50,7 +50,7 @@
  * peers. */
 static void add_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
 {
-    const uint32_t group = pod.source != NULL ? pod.source->peers.group : 0;
+    const uint32_t group = ha_rules_of(&pod) != NULL ? pod.source->peers.group : 0;
 
     if ((f->n_others & (f->n_others - 1)) == 0) { /* 0 or a power of two */
         f->other =
@@ -69,7 +69,7 @@ static void add_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
 
 static bool is_pending(const struct ha_fleet_pod *pod)
 {
-    return pod->source != NULL && pod->source->is_pending;
+    return ha_rules_of(pod) != NULL && pod->source->is_pending;
 }
 
 static bool arrives(const struct ha_fleet_pod *pod)
@@ -126,7 +126,7 @@ static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod, struct ha_gap
     }
     const struct ha_fleet_view v = {f, f->kind[0].tenant.sched, f->kind[0].state, NULL};
     const struct ha_other_pod *source = pod.source;
-    struct ha_other_pod *copy = source != NULL && depends_on_place(source)
+    struct ha_other_pod *copy = ha_rules_of(&pod) != NULL && depends_on_place(source)
                                     ? freed(f, source, pod.is_new || source->is_pending)
                                     : NULL;
     struct ha_refusal why = {NULL, NULL, NULL};
@@ -282,6 +282,7 @@ static void list_remainder(struct ha_fleet *f, const struct ha_host *host,
     const struct ha_other_pod *source = wider_reach(f, &g->last);
 
     g->last.source = NULL;
+    g->last.is_free = false;
     g->last.priority = 0;
     g->last.is_raised = false;
     g->last.load = &nothing;

@@ -15,7 +15,7 @@
 
 #define BYTES_PER_MCPU (4 << 20) /* of a general-purpose machine */
 
-enum { N_KEYS = 3 };
+enum { N_KEYS = 3, DIGIT_BITS = 11, N_DIGITS = 1 << DIGIT_BITS };
 
 /* A pod's place in an order: by the first key that differs, the higher one first. */
 struct rank {
@@ -39,9 +39,11 @@ static struct rank by_size(const struct ha_fleet_pod *pod)
 /* The seed's upper half shuffles the pods, and their numbers break its ties. */
 static struct rank by_arrival(const struct ha_fleet_pod *pod)
 {
-    return (struct rank){
-        .key = {pod->source != nullptr ? 1 + pod->source->tie : pod->is_mixed_in,
-                pod->priority, (int64_t)(pod->seed >> 32 << 32 | pod->number)}};
+    const enum ha_tie tie = ha_rules_of(pod) != nullptr ? pod->source->tie : HA_UNTIED;
+
+    return (struct rank){.key = {pod->source != nullptr ? 1 + tie : pod->is_mixed_in,
+                                 pod->priority,
+                                 (int64_t)(pod->seed >> 32 << 32 | pod->number)}};
 }
 
 /* One key of the pod at some index. The lower value comes first. */
@@ -50,25 +52,30 @@ struct entry {
     uint32_t at;
 };
 
-/* Copies n entries in the order of one byte, and keeps the order of equal ones. */
-static void sort_by_byte(struct entry *to, const struct entry *from, uint32_t n,
-                         unsigned shift)
+static uint32_t digit_of(uint64_t value, unsigned shift)
 {
-    uint32_t next[UINT8_MAX + 2] = {};
+    return (uint32_t)(value >> shift) % N_DIGITS;
+}
+
+/* Copies n entries in the order of one digit, and keeps the order of equal ones. */
+static void sort_by_digit(struct entry *to, const struct entry *from, uint32_t n,
+                          unsigned shift)
+{
+    uint32_t next[N_DIGITS + 1] = {};
 
     for (uint32_t i = 0; i < n; i++) {
-        next[(uint8_t)(from[i].value >> shift) + 1]++;
+        next[digit_of(from[i].value, shift) + 1]++;
     }
-    for (uint32_t byte = 0; byte < UINT8_MAX; byte++) {
-        next[byte + 1] += next[byte];
+    for (uint32_t digit = 1; digit < N_DIGITS; digit++) {
+        next[digit] += next[digit - 1];
     }
     for (uint32_t i = 0; i < n; i++) {
-        to[next[(uint8_t)(from[i].value >> shift)]++] = from[i];
+        to[next[digit_of(from[i].value, shift)]++] = from[i];
     }
 }
 
-/* Sorts the listed pods by radix, from the last byte of the last key on. So the time
- * grows only with their number, and a byte in which all agree costs nothing. */
+/* Sorts the listed pods by radix, from the last bit of the last key on. So the time
+ * grows only with their number, and bits in which all agree cost nothing. */
 static void sort_listed(struct ha_fleet *f,
                         struct rank (*rank_of)(const struct ha_fleet_pod *))
 {
@@ -89,14 +96,14 @@ static void sort_listed(struct ha_fleet *f,
         for (uint32_t i = 0; i < n && differing[k] != 0; i++) {
             order[i].value = INT64_MAX - (uint64_t)rank[order[i].at].key[k];
         }
-        for (unsigned shift = 0; shift < 64; shift += 8) {
-            if ((uint8_t)(differing[k] >> shift) != 0) {
-                struct entry *sorted = spare;
+        while (differing[k] != 0) {
+            const unsigned shift = (unsigned)__builtin_ctzll(differing[k]);
+            struct entry *sorted = spare;
 
-                sort_by_byte(sorted, order, n, shift);
-                spare = order;
-                order = sorted;
-            }
+            sort_by_digit(sorted, order, n, shift);
+            spare = order;
+            order = sorted;
+            differing[k] &= ~((uint64_t)(N_DIGITS - 1) << shift);
         }
     }
     sim_free(spare);
@@ -125,7 +132,7 @@ void ha_sort_by_arrival(struct ha_fleet *f)
 void ha_prefetch_pod(const struct ha_fleet_pod *pod)
 {
     __builtin_prefetch(pod->load);
-    if (pod->source != nullptr) {
+    if (ha_rules_of(pod) != nullptr) {
         __builtin_prefetch(&pod->source->node);
         __builtin_prefetch(&pod->source->peers);
     }

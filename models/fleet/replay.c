@@ -1,40 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The scheduler and the autoscaler after a loss, for all pods of a host.
- *
- * Preemption follows kube-scheduler: on each node that the rules of the pod allow, all
- * pods of lower priority are removed, and put back, the most important first, while the
- * pod still fits. The node with the lowest top priority among its victims wins, then
- * the one with the fewest victims. At most 100 nodes are compared.
- * Source: k8s pkg/scheduler/framework/plugins/defaultpreemption.
- *
- * Leaves out: disruption budgets in the choice of victims; victims that are evicted for
- * anti-affinity and not for room.
+ * The scheduler and the autoscaler after a loss, for all pods of a host. A pod that
+ * finds no room may preempt others (victims.c).
  */
 #include "models/fleet/replay.h"
 
 #include <string.h>
 
+#include "models/fleet/victims.h"
 #include "models/host/listed_pods.h"
 #include "models/scheduler/moved_pods.h"
 #include "sim/memory.h"
-
-#define MOST_CANDIDATES 100
-
-struct cost {
-    uint32_t round; /* 0: none */
-    uint32_t n_victims;
-    int32_t top_priority;
-};
-
-/* What it would take to preempt on each node. An entry holds only for the pods of one
- * round, which are all like `preemptor`. */
-struct ha_preemptions {
-    struct cost *as_placed; /* All losses of the fleet share these. */
-    struct cost *changed;   /* Each holds until its node changes again. */
-    uint32_t round;
-    struct ha_fleet_pod preemptor;
-};
 
 static const struct ha_sched *sched_of(const struct ha_replay *r, uint32_t kind)
 {
@@ -55,9 +31,7 @@ static void add_load(struct ha_replay *r, uint32_t node,
         ha_sched_add_load(sched_of(r, k), r->state[k], node, load, by);
     }
     r->is_changed[node] = true;
-    if (r->fleet->preemptions != NULL) {
-        r->fleet->preemptions->changed[node].round = 0;
-    }
+    ha_victims_forget(r->fleet, node);
 }
 
 void ha_replay_init(struct ha_replay *r, struct ha_fleet *f, const bool *is_lost)
@@ -197,172 +171,7 @@ static uint32_t list_full_nodes(struct ha_replay *r, const struct visit *v,
         }
     }
     return ha_sched_keep_allowed(v->tenant->sched, v->state, v->pod, node, n_full,
-                                 MOST_CANDIDATES);
-}
-
-/* ---- preemption ---- */
-
-struct victim {
-    const struct ha_fleet_pod *pod; /* valid until the queue moves */
-    bool *is_gone;
-};
-
-/* Lists the pods of a node below a priority: the most important first, and among equals
- * the oldest. Most pods have one priority, so they are nearly sorted already. */
-static uint32_t list_lower(struct ha_replay *r, uint32_t node, int32_t priority,
-                           struct victim *out)
-{
-    const struct ha_fleet *f = r->fleet;
-    const bool is_old = node < f->n_nodes;
-    const uint32_t end = is_old ? f->first_pod[node + 1] : 0;
-    uint32_t n = 0;
-
-    for (uint32_t i = is_old ? f->first_pod[node] : 0; i < end; i++) {
-        if (!r->is_preempted[i] && f->pod[i].priority < priority) {
-            out[n++] = (struct victim){&f->pod[i], &r->is_preempted[i]};
-        }
-    }
-    const uint32_t n_old = n;
-
-    for (uint32_t i = r->last_placed[node]; i > 0; i = r->queue[i - 1].next) {
-        struct ha_replay_pod *entry = &r->queue[i - 1];
-
-        if (!entry->is_replaced && entry->pod.priority < priority) {
-            uint32_t at = n++;
-
-            /* An entry that comes earlier in the queue counts as older. */
-            for (; at > n_old && out[at - 1].pod > &entry->pod; at--) {
-                out[at] = out[at - 1];
-            }
-            out[at] = (struct victim){&entry->pod, &entry->is_replaced};
-        }
-    }
-    for (uint32_t i = 1; i < n; i++) {
-        const struct victim next = out[i];
-        uint32_t at = i;
-
-        for (; at > 0 && out[at - 1].pod->priority < next.pod->priority; at--) {
-            out[at] = out[at - 1];
-        }
-        out[at] = next;
-    }
-    return n;
-}
-
-static uint32_t kind_of(const struct ha_replay *r, const struct ha_fleet_pod *pod)
-{
-    return pod->member != HA_SCHED_NONE ? r->fleet->member[pod->member].kind : 0;
-}
-
-/* Lists the victims on a node and returns their number; 0: evicting does not help. */
-static uint32_t find_victims(struct ha_replay *r, const struct ha_fleet_pod *pod,
-                             uint32_t node, struct victim *victim)
-{
-    const uint32_t kind = kind_of(r, pod);
-    const uint32_t n_lower = list_lower(r, node, pod->priority, victim);
-    struct ha_sched_space space =
-        ha_sched_space_for(sched_of(r, kind), r->state[kind], node, pod->load);
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < n_lower; i++) {
-        ha_sched_space_fill(&space, victim[i].pod->load, -1);
-    }
-    if (ha_sched_space_lacks(&space, pod->load) != HA_SCHED_N_RESOURCES) {
-        return 0;
-    }
-    for (uint32_t i = 0; i < n_lower; i++) {
-        ha_sched_space_fill(&space, victim[i].pod->load, 1);
-        if (ha_sched_space_lacks(&space, pod->load) != HA_SCHED_N_RESOURCES) {
-            ha_sched_space_fill(&space, victim[i].pod->load, -1);
-            victim[n++] = victim[i];
-        }
-    }
-    return n;
-}
-
-/* Begins a new round of costs, unless the pod is like that of the last round. */
-static void begin_round(struct ha_replay *r, const struct ha_fleet_pod *pod)
-{
-    struct ha_fleet *f = r->fleet;
-    struct ha_preemptions *all = f->preemptions;
-
-    if (all == NULL) {
-        all = f->preemptions = sim_arena_alloc(&f->arena, sizeof(*all));
-        all->as_placed = sim_arena_calloc(&f->arena, r->n_nodes, sizeof(struct cost));
-        all->changed = sim_arena_calloc(&f->arena, r->n_nodes, sizeof(struct cost));
-    } else if (pod->priority == all->preemptor.priority &&
-               kind_of(r, pod) == kind_of(r, &all->preemptor) &&
-               ha_sched_loads_are_equal(pod->load, all->preemptor.load)) {
-        return;
-    }
-    all->round++;
-    all->preemptor = *pod;
-}
-
-/* `victim` is only room to work in. */
-static struct cost cost_on(struct ha_replay *r, uint32_t node, struct victim *victim)
-{
-    struct ha_preemptions *all = r->fleet->preemptions;
-    struct cost *cost = &(r->is_changed[node] ? all->changed : all->as_placed)[node];
-
-    if (cost->round != all->round) {
-        const uint32_t n = find_victims(r, &all->preemptor, node, victim);
-
-        *cost =
-            (struct cost){all->round, n, n > 0 ? victim[0].pod->priority : INT32_MAX};
-    }
-    return *cost;
-}
-
-/* Evicts n victims. Each eviction may move the queue, to which some of them point. */
-static void evict_victims(struct ha_replay *r, const struct victim *victim, uint32_t n,
-                          double evicted_s)
-{
-    struct ha_fleet_pod *pod = sim_alloc(n, sizeof(*pod));
-
-    for (uint32_t k = 0; k < n; k++) {
-        *victim[k].is_gone = true;
-        pod[k] = *victim[k].pod;
-    }
-    for (uint32_t k = 0; k < n; k++) {
-        ha_replay_evict(r, pod[k], evicted_s);
-    }
-    sim_free(pod);
-}
-
-/* Evicts pods for entry i on the best of n nodes, and returns it; or HA_SCHED_NONE. */
-static int32_t preempt(struct ha_replay *r, uint32_t i, const uint32_t *node,
-                       uint32_t n)
-{
-    const struct ha_replay_pod entry = r->queue[i];
-    struct victim *victim = sim_realloc(NULL, (size_t)r->fleet->most_pods + r->n + 1,
-                                        sizeof(*victim)); /* not zeroed */
-    int32_t best = HA_SCHED_NONE;
-    int32_t best_priority = INT32_MAX;
-    uint32_t best_n = 0;
-
-    begin_round(r, &entry.pod);
-    for (uint32_t k = 0, n_compared = 0; k < n && n_compared < MOST_CANDIDATES; k++) {
-        const struct cost cost = cost_on(r, node[k], victim);
-        const uint32_t n_victims = cost.n_victims;
-        const int32_t top = cost.top_priority;
-
-        n_compared += n_victims > 0;
-        if (n_victims > 0 &&
-            (top < best_priority || (top == best_priority && n_victims < best_n))) {
-            best = (int32_t)node[k];
-            best_priority = top;
-            best_n = n_victims;
-        }
-    }
-    if (best != HA_SCHED_NONE) {
-        (void)find_victims(r, &entry.pod, (uint32_t)best, victim);
-        r->n_preempted += best_n;
-        r->too_large.load = NULL;
-        evict_victims(r, victim, best_n, entry.evicted_s);
-    }
-    sim_free(victim);
-    return best;
+                                 HA_MOST_CANDIDATES);
 }
 
 /* ---- placing ---- */
@@ -384,7 +193,13 @@ static int32_t find_for_design(struct ha_replay *r, uint32_t i, bool may_preempt
     }
     leave(&v);
     if (n > 0) {
-        found = preempt(r, i, node, n);
+        struct ha_contest contest = ha_contest_open(r, i);
+        bool goes_on = true;
+
+        for (uint32_t k = 0; k < n && goes_on; k++) {
+            goes_on = ha_contest_compare(&contest, node[k]);
+        }
+        found = ha_contest_evict(&contest);
     }
     sim_free(node);
     return found;
@@ -428,7 +243,8 @@ static int32_t find_for_plain(struct ha_replay *r, uint32_t i, bool may_preempt)
 {
     const struct ha_fleet_view v = ha_replay_view(r);
     struct ha_fleet_pod pod = r->queue[i].pod; /* preemption moves the queue */
-    const bool preempts = may_preempt && evicts_below(&pod) > r->fleet->least_priority;
+    const bool preempts = may_preempt && pod.priority > r->fleet->least_priority &&
+                          evicts_below(&pod) > r->fleet->least_priority;
 
     if (r->too_large.load != NULL && is_at_least(pod.load, r->too_large.load) &&
         is_as_free(r, &r->too_large, &pod) &&
@@ -446,10 +262,10 @@ static int32_t find_for_plain(struct ha_replay *r, uint32_t i, bool may_preempt)
         found = ha_fleet_find_room(&v, &pod, &r->gaps);
     }
     if (found == HA_SCHED_NONE && preempts) {
-        uint32_t *node = sim_alloc(r->n_nodes, sizeof(*node));
+        struct ha_contest contest = ha_contest_open(r, i);
 
-        found = preempt(r, i, node, ha_fleet_list_allowed(&v, &pod, node));
-        sim_free(node);
+        ha_fleet_visit_allowed(&v, &pod, ha_contest_compare, &contest);
+        found = ha_contest_evict(&contest);
     }
     if (found == HA_SCHED_NONE) {
         r->too_large = pod;

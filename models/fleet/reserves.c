@@ -173,7 +173,7 @@ static bool find_largest(const struct ha_fleet *f, uint32_t node,
 {
     for (uint32_t i = f->first_pod[node]; i < f->first_pod[node + 1]; i++) {
         const struct ha_sched_load *load = f->pod[i].load;
-        const struct ha_other_pod *p = f->pod[i].source;
+        const struct ha_other_pod *p = ha_rules_of(&f->pod[i]);
 
         if (load->volumes > 0 || load->n_devices > 0 ||
             (p != NULL && (p->tie != HA_UNTIED || p->peers.group != 0))) {
@@ -191,7 +191,7 @@ static bool find_largest(const struct ha_fleet *f, uint32_t node,
 static bool is_selected_by_all(const struct ha_fleet *f, uint32_t node, uint32_t other)
 {
     for (uint32_t i = f->first_pod[node]; i < f->first_pod[node + 1]; i++) {
-        const struct ha_other_pod *p = f->pod[i].source;
+        const struct ha_other_pod *p = ha_rules_of(&f->pod[i]);
 
         if (p != NULL && !p->reach.may[f->origin[other]]) {
             return false;

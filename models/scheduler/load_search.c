@@ -149,18 +149,29 @@ static int64_t score(const struct ha_sched *s, const void *state, uint32_t node,
 
 /* Each place in the lists has all of these. A pair has the CPU, then the memory. */
 enum gauge {
-    FREE_SLOTS,                        /* -INFINITY if the node is not open */
-    FREE,                              /* what the requests leave */
-    UNSCORED = FREE + 2,               /* the same, as the scores count them */
-    PERCENT_OF_ONE = UNSCORED + 2,     /* 100 divided by what the node offers */
-    MOST_BALANCE = PERCENT_OF_ONE + 2, /* bounds the score for equal shares */
+    FREE_SLOTS,                  /* -INFINITY if the node is not open */
+    FREE,                        /* what the requests leave */
+    PERCENT_OF_ONE = FREE + 2,   /* 100 divided by what the node offers */
+    OFFSET = PERCENT_OF_ONE + 2, /* from the free percent to the one that is scored */
+    MOST_BALANCE = OFFSET + 2,   /* bounds the score for equal shares */
     N_GAUGES
 };
 
-/* Every processor has vectors of this size. */
-enum { LANES = 4, BLOCK = 4 * LANES };
-typedef float floats __attribute__((vector_size(LANES * sizeof(float))));
-typedef int32_t ints __attribute__((vector_size(LANES * sizeof(int32_t))));
+/* Every processor has vectors of four floats, and nearly each x86-64 has them of eight.
+ * There, GCC compiles the search twice, and the program picks one as it starts. That is
+ * too early for the sanitizers. */
+#if defined(__x86_64__) && defined(__GLIBC__) && !defined(__clang__) &&                \
+    !defined(SIM_DEBUG)
+#define WIDEST_VECTORS [[gnu::target_clones("avx2", "default"), gnu::flatten]]
+enum { LANES = 8 };
+#else
+#define WIDEST_VECTORS
+enum { LANES = 4 };
+#endif
+
+enum { BLOCK = 16 };
+typedef float floats __attribute__((vector_size(LANES * sizeof(float)), aligned(16)));
+typedef int32_t ints __attribute__((vector_size(LANES * sizeof(int32_t)), aligned(16)));
 
 /* The rounding errors of a percentage stay below this, as long as a node has at most
  * MOST_OVERFULL times the requests that it can hold. Other nodes get no bound. */
@@ -197,9 +208,12 @@ void ha_sched_set_gauges(const struct ha_sched *s, void *state, uint32_t node)
         const int64_t offered = all[HA_COL_CPU + k];
 
         value[FREE + k] = (float)(offered - used[HA_COL_CPU + k]);
-        value[UNSCORED + k] = (float)(offered - scored[k]);
         if (used[HA_COL_CPU + k] / MOST_OVERFULL < offered) {
-            value[PERCENT_OF_ONE + k] = 100 / (float)offered;
+            const float unit = 100 / (float)offered;
+
+            value[PERCENT_OF_ONE + k] = unit;
+            value[OFFSET + k] =
+                (float)(used[HA_COL_CPU + k] - scored[k]) * unit + ROUNDING;
         } else {
             value[MOST_BALANCE] = NO_BOUND;
         }
@@ -216,15 +230,17 @@ void ha_sched_set_gauges(const struct ha_sched *s, void *state, uint32_t node)
 
 /* ---- the search ---- */
 
-/* A *rank* is a score, followed by the node's turn in the search, counted backwards. So
- * the first of the best nodes has the highest. No bound has a rank of 0 or less. */
-enum { TURNS = 2048, RANK_OF_ZERO = 1024 * TURNS };
+/* A *rank* is a score less a fraction that grows with the node's turn in the search. So
+ * the first of the best nodes has the highest. A float holds the rank of any bound
+ * exactly, and that rank is above 0. */
+enum { TURNS = 2048, RANK_OF_ZERO = 1024 };
 static_assert(ENOUGH_FITS * BLOCK <= TURNS);
+static_assert(2 * RANK_OF_ZERO * TURNS <= 1 << FLT_MANT_DIG);
 
 /* The nodes from the first place of a group on, of which at least one fits. */
 struct block {
     uint32_t first;
-    ints rank[BLOCK / LANES]; /* of each bound; 0 if the node does not fit */
+    floats rank[BLOCK / LANES]; /* of each bound; 0 if the node does not fit */
 };
 
 struct search {
@@ -234,11 +250,12 @@ struct search {
     const struct ha_sched_scope *scope;
     const struct group *group;
     floats needed[3]; /* slots, CPU and memory; below every gauge if it needs none */
-    floats amount[2], scored[2];
+    floats amount[2];
     bool needs_exact_test; /* The gauges do not show all that it requests. */
     uint32_t n_fits, n_blocks;
     struct block *block;
-    ints top; /* the highest rank in each lane */
+    floats of_zero; /* the ranks of a score of 0 in the next group */
+    floats top;     /* the highest rank in each lane */
 };
 
 /* Says which nodes of a block fit. True is -1, as vectors have it. */
@@ -246,11 +263,19 @@ struct fits {
     ints does[BLOCK / LANES];
 };
 
-static const ints LANE = {0, 1, 2, 3};
+static ints number_lanes()
+{
+    ints lane;
+
+    for (int i = 0; i < LANES; i++) {
+        lane[i] = i;
+    }
+    return lane;
+}
 
 static floats in_all_lanes(float x)
 {
-    return (floats){x, x, x, x};
+    return x - (floats){};
 }
 
 static ints whole(floats x)
@@ -258,18 +283,41 @@ static ints whole(floats x)
     return __builtin_convertvector(x, ints);
 }
 
-static ints higher(ints a, ints b)
+static floats real(ints x)
 {
-    return b ^ ((a ^ b) & (a > b));
+    return __builtin_convertvector(x, floats);
+}
+
+static floats higher(floats a, floats b)
+{
+    for (int i = 0; i < LANES; i++) {
+        a[i] = a[i] > b[i] ? a[i] : b[i];
+    }
+    return a;
+}
+
+static float highest(floats x)
+{
+    float most = x[0];
+
+    for (int i = 1; i < LANES; i++) {
+        most = x[i] > most ? x[i] : most;
+    }
+    return most;
 }
 
 static uint32_t count_true(ints x)
 {
-    x += __builtin_shufflevector(x, x, 2, 3, 0, 1);
-    return (uint32_t) - (x[0] + x[1]);
+    int32_t sum = 0;
+
+    for (int i = 0; i < LANES; i++) {
+        sum += x[i];
+    }
+    return (uint32_t)-sum;
 }
 
-/* Follows `score`, and rounds each term up a little before it is cut. */
+/* Follows `score`, and rounds each term up a little before it is cut. A pod that is
+ * scored with more than it requests only falls further below its bound. */
 static inline ints bound_scores(const struct search *q, const struct group *g)
 {
     ints free_percent = {};
@@ -277,11 +325,8 @@ static inline ints bound_scores(const struct search *q, const struct group *g)
 
 #pragma GCC unroll 2
     for (size_t k = 0; k < 2; k++) {
-        const floats unit = g->of[PERCENT_OF_ONE + k];
-        const floats percent = (g->of[UNSCORED + k] - q->scored[k]) * unit;
-
-        free_percent += whole(percent + ROUNDING) & (percent > 0);
-        left[k] = (g->of[FREE + k] - q->amount[k]) * unit;
+        left[k] = (g->of[FREE + k] - q->amount[k]) * g->of[PERCENT_OF_ONE + k];
+        free_percent += whole(higher(left[k] + g->of[OFFSET + k], (floats){}));
     }
     const floats distance = (floats)((ints)(left[0] - left[1]) & INT32_MAX);
 
@@ -309,7 +354,9 @@ static uint32_t cut_fits(struct fits *fits, int32_t from, int32_t end)
 
 #pragma GCC unroll 4
     for (int32_t i = 0; i < BLOCK / LANES; i++) {
-        fits->does[i] &= (LANE + i * LANES >= from) & (LANE + i * LANES < end);
+        const ints at = number_lanes() + i * LANES;
+
+        fits->does[i] &= (at >= from) & (at < end);
         all += fits->does[i];
     }
     return count_true(all);
@@ -354,19 +401,19 @@ static int32_t count_until(const struct fits *fits, uint32_t n)
 static inline void add_block(struct search *q, uint32_t first, const struct fits *fits)
 {
     const struct group *group = &q->group[first / LANES];
-    const ints of_zero = RANK_OF_ZERO + TURNS - 1 - (int32_t)q->n_blocks * BLOCK - LANE;
     struct block *block = &q->block[q->n_blocks++];
-    ints top = q->top;
+    floats of_zero = q->of_zero;
 
     block->first = first;
 #pragma GCC unroll 4
     for (int32_t i = 0; i < BLOCK / LANES; i++) {
-        const ints bound = bound_scores(q, &group[i]) & fits->does[i];
+        const floats rank = of_zero + real(bound_scores(q, &group[i]));
 
-        block->rank[i] = (bound * TURNS + of_zero - i * LANES) & fits->does[i];
-        top = higher(top, block->rank[i]);
+        block->rank[i] = (floats)((ints)rank & fits->does[i]);
+        q->top = higher(q->top, block->rank[i]);
+        of_zero -= (float)LANES / TURNS;
     }
-    q->top = top;
+    q->of_zero = of_zero;
 }
 
 /* Searches the places from `from` to before `end`. */
@@ -406,9 +453,11 @@ static void search_places(struct search *q, uint32_t from, uint32_t end)
     }
 }
 
-static uint32_t turn_of(int64_t rank)
+static uint32_t turn_of(double rank)
 {
-    return TURNS - 1 - (uint32_t)((uint64_t)rank % TURNS);
+    const int64_t in_turns = (int64_t)(rank * TURNS);
+
+    return (uint32_t)(TURNS - in_turns % TURNS) % TURNS;
 }
 
 static uint32_t node_in_turn(const struct search *q, uint32_t turn)
@@ -417,26 +466,25 @@ static uint32_t node_in_turn(const struct search *q, uint32_t turn)
     return q->s->listed[q->block[turn / BLOCK].first + turn % BLOCK];
 }
 
-static int64_t exact_rank(const struct search *q, uint32_t turn)
+static double exact_rank(const struct search *q, uint32_t turn)
 {
     const int64_t exact = score(q->s, q->state, node_in_turn(q, turn), q->load);
 
-    return RANK_OF_ZERO + (exact > INT32_MIN ? exact : INT32_MIN) * TURNS + TURNS - 1 -
-           turn;
+    return RANK_OF_ZERO + (double)(exact > INT32_MIN ? exact : INT32_MIN) -
+           (double)turn / TURNS;
 }
 
 static uint32_t choose_best(const struct search *q)
 {
-    const ints half = higher(q->top, (ints){q->top[2], q->top[3]});
-    const int32_t top = half[0] > half[1] ? half[0] : half[1];
-    int64_t best = exact_rank(q, turn_of(top));
+    const double top = (double)highest(q->top);
+    double best = exact_rank(q, turn_of(top));
 
     for (uint32_t turn = 0; best < top && turn < q->n_blocks * BLOCK; turn++) {
-        const int32_t bound =
-            q->block[turn / BLOCK].rank[turn % BLOCK / LANES][turn % LANES];
+        const double bound =
+            (double)q->block[turn / BLOCK].rank[turn % BLOCK / LANES][turn % LANES];
 
         if (bound > 0 && bound > best) {
-            const int64_t exact = exact_rank(q, turn);
+            const double exact = exact_rank(q, turn);
 
             best = exact > best ? exact : best;
         }
@@ -452,6 +500,7 @@ static floats needed(int64_t amount)
 /* A float holds each whole number of slots or millicores up to this one. */
 static constexpr int64_t MOST_EXACT = INT64_C(1) << FLT_MANT_DIG;
 
+WIDEST_VECTORS
 int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
                             const struct ha_sched_load *load,
                             const struct ha_sched_scope *scope, uint64_t draw)
@@ -470,14 +519,15 @@ int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
                    needed(amount[HA_COL_MEMORY])},
         .amount = {in_all_lanes((float)amount[HA_COL_CPU]),
                    in_all_lanes((float)amount[HA_COL_MEMORY])},
-        .scored = {in_all_lanes((float)load->scored[0]),
-                   in_all_lanes((float)load->scored[1])},
         .needs_exact_test = amount[HA_COL_EPHEMERAL] > 0 || load->volumes > 0 ||
                             load->n_devices > 0 || amount[HA_COL_PODS] >= MOST_EXACT ||
                             amount[HA_COL_CPU] >= MOST_EXACT,
-        .block = block};
+        .block = block,
+        .of_zero = RANK_OF_ZERO - real(number_lanes()) / TURNS};
 
     SIM_CHECK(sched->options.places_loads);
+    SIM_CHECK(load->scored[0] >= amount[HA_COL_CPU] &&
+              load->scored[1] >= amount[HA_COL_MEMORY]);
     SIM_CHECK((uintptr_t)q.group % alignof(struct group) == 0);
     search_places(&q, start, list.first + list.n);
     search_places(&q, list.first, start);

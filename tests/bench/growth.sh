@@ -29,14 +29,15 @@ row "to 1,000 virtual clusters, for three instance types" \
     --node-sizes c6i.4xlarge,m6i.4xlarge,r6i.2xlarge
 
 # tenfold TITLE ARG...: ten times the nodes may take 12 times as long. NODES in an argument is
-# their number.
+# their number. A machine's speed drifts within seconds, so the shorter runs take turns.
 tenfold() {
     local nodes flags=("${@:2}")
     rm -f "$work"/on-*
-    for nodes in 30 300 3000; do
+    for nodes in 30 300 30 30 300 30 30 300 30 3000 30 300 30 30 300 30 30 300 30; do
         measure "on-$nodes" "${NINES:-build/nines}" fleet "$work/$nodes.json" "${flags[@]//NODES/$nodes}"
-        [ $nodes = 30 ] || judge "$1, $nodes nodes" 12 "on-$nodes" "on-$((nodes / 10))"
     done
+    judge "$1, 300 nodes" 12 on-300 on-30
+    judge "$1, 3000 nodes" 12 on-3000 on-300
 }
 
 for nodes in 30 300 3000; do

@@ -86,6 +86,9 @@ static void disturb(const struct ha_sched *s, void *state, uint64_t *seed)
                           &(struct ha_sched_load){.amount[1] = 99999999}, 1);
     } else if (kind == 21) {
         ha_sched_copy_load(s, state, 0, node > 1 ? node : 2);
+    } else if (kind < 30) { /* Pods without requests count only in the scores. */
+        ha_sched_add_load(s, state, node,
+                          &(struct ha_sched_load){.scored = {700, 1400 << 20}}, 1);
     } else if (kind < 40 && ha_sched_pod_node(s, state, 0) == HA_SCHED_NONE) {
         ha_sched_bind(s, state, 0, 1);
     } else if (kind < 40) {
