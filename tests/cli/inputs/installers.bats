@@ -142,7 +142,9 @@ refused() {
     for name in talconfig.yaml k0sctl.yaml kubespray.yaml kubespray.ini cluster-api.yaml eksctl.yaml; do
         "$NINES" import $data/$name | file plane.yaml
         "$NINES" import $data/$name --host | file host.yaml
-        first=$(answer $data/$name)
+        # A machine's random numbers follow from its name, and import only counts those of etcd.
+        sed 's/e\[1:3\]/a-etcd[1:3]/' $data/$name | file $name
+        first=$(answer "$BATS_TEST_TMPDIR/$name")
         [ "$first" = "$(answer "$BATS_TEST_TMPDIR/plane.yaml")" ]
         first=$(answer $small -f $data/$name)
         [ "$first" = "$(answer $small -f "$BATS_TEST_TMPDIR/host.yaml")" ]
