@@ -197,10 +197,10 @@ static const char *form_of(const struct ha_yaml *node)
     static const char *const form[] = {
         [HA_YAML_SCALAR] = "''", [HA_YAML_LIST] = "[]", [HA_YAML_MAP] = "{}"};
 
-    if (ha_yaml_is_null(node)) {
-        return node != NULL ? "null" : "";
+    if (node == NULL) {
+        return "";
     }
-    return form[node->kind];
+    return ha_yaml_is_null(node) ? "null" : form[node->kind];
 }
 
 /* An empty value can act: `selector: {}` selects all pods, and no selector none. */

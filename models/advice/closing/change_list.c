@@ -104,10 +104,12 @@ static void add_fixes(const struct ha_decision *d, struct ha_change_list *all,
 {
     for (uint32_t i = 0; i < step->edits.n; i++) {
         const struct ha_lint_finding *f = &step->edits.finding[i];
-        const struct ha_lint *lint =
-            f->rule == own && step->from != NULL && step->design == NULL
-                ? &step->from->lint
-                : &step->to->lint;
+        const struct ha_waypoint *at =
+            f->rule == own && step->from != NULL && step->design == NULL ? step->from
+                                                                         : step->to;
+
+        SIM_CHECK(at != NULL);
+        const struct ha_lint *lint = &at->lint;
         const char *id = ha_step_id(d->arena, lint, f);
 
         if (f->rule != own && f->rule->cure != NULL && !ha_words_have(all->ids, id)) {
