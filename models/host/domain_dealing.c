@@ -278,6 +278,7 @@ static void settle_zone(struct table *t, uint32_t zone, const struct pools *pool
         }
         t->slot_of_node[n] = kept_slot(t, node);
         if (t->slot_of_node[n] != NONE) {
+            SIM_CHECK(t->slot != nullptr);
             struct slot *slot = &t->slot[t->slot_of_node[n]];
 
             slot->n_nodes += n < host->n_nodes;
