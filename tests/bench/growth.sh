@@ -49,4 +49,5 @@ pods=(--pods 'web:replicas=NODES,cpu=2,memory=4Gi')
 tenfold "no flag"
 tenfold "--growth" --growth 8%/month
 tenfold "--pods" "${pods[@]}"
-tenfold "--growth and --pods" --growth 8%/month "${pods[@]}"
+# At 8%, the largest cluster would outgrow nines' limit, and so be spared the study of a priority.
+tenfold "--growth and --pods" --growth 4%/month "${pods[@]}"
