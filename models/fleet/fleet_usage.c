@@ -85,8 +85,11 @@ void ha_fleet_list_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
 
 static bool is_free(const struct ha_other_pod *p)
 {
-    return !p->is_pending && p->node >= 0 && p->zone >= 0 && p->reach.allows_all &&
-           p->tie == HA_UNTIED && p->peers.group == 0;
+    const bool has_place = !p->is_pending && p->node >= 0 && p->zone >= 0;
+    const bool has_rules =
+        !p->reach.allows_all || p->tie != HA_UNTIED || p->peers.group != 0;
+
+    return has_place && !has_rules;
 }
 
 static void list_pod(struct ha_fleet *f, const struct ha_sched_load *load,

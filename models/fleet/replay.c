@@ -243,8 +243,10 @@ static int32_t find_for_plain(struct ha_replay *r, uint32_t i, bool may_preempt)
 {
     const struct ha_fleet_view v = ha_replay_view(r);
     struct ha_fleet_pod pod = r->queue[i].pod; /* preemption moves the queue */
-    const bool preempts = may_preempt && pod.priority > r->fleet->least_priority &&
-                          evicts_below(&pod) > r->fleet->least_priority;
+    /* This first test spares most pods the look at their source. */
+    const bool outranks_any = pod.priority > r->fleet->least_priority;
+    const bool preempts =
+        may_preempt && outranks_any && evicts_below(&pod) > r->fleet->least_priority;
 
     if (r->too_large.load != NULL && is_at_least(pod.load, r->too_large.load) &&
         is_as_free(r, &r->too_large, &pod) &&

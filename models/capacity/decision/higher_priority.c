@@ -60,16 +60,26 @@ static const struct ha_raised_pods *pods_of(struct sim_arena *arena,
 }
 
 /* Sizing takes long, so no pods are proposed if even the best result saves nothing. */
-struct ha_higher_priority ha_priority_propose(const struct ha_capacity_decision *d,
-                                              const struct ha_alternative *row)
+static bool may_save(const struct ha_capacity_decision *d,
+                     const struct ha_alternative *row)
 {
     const struct ha_priority_evidence at_best = {
         .n_needed = {ha_counted_part(row, ha_capacity_advised(row->c)).n, 1},
         .has_doubt = d->verdict.doubt != HA_DOUBTS_NOTHING};
-    const bool may_save = ha_priority_judge(at_best) != HA_PRIORITY_SAVES_NOTHING;
 
-    return (struct ha_higher_priority){
-        .pods = may_save ? pods_of(d->arena, row) : NULL, .row = row, .decision = {d}};
+    return ha_priority_judge(at_best) != HA_PRIORITY_SAVES_NOTHING;
+}
+
+struct ha_higher_priority ha_priority_propose(const struct ha_capacity_decision *d,
+                                              const struct ha_alternative *row)
+{
+    struct ha_higher_priority p = {
+        .pods = pods_of(d->arena, row), .row = row, .decision = {d}};
+
+    if (p.pods != NULL && !may_save(d, row)) {
+        p.pods = NULL;
+    }
+    return p;
 }
 
 struct ha_priced_nodes ha_raised_count(const struct ha_higher_priority *p)
