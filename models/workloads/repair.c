@@ -142,12 +142,24 @@ static bool has_data(const struct ha_world *v, uint32_t pod)
     return (v->pod[pod].data & HA_DATA_WIPED) == 0;
 }
 
-/* False while its volume is lost and not yet replaced. */
+static bool has_machine(const struct ha_kube *k, uint32_t pod)
+{
+    return ha_pod_is_bound(k, pod) && ha_infra_is_powered(&k->infra, k->pod[pod].node);
+}
+
+/* Could a backup be written to its disk? A lost volume must be replaced first, and so
+ * must the machine that holds a local one. */
 static bool has_disk(const struct ha_world *v, uint32_t pod)
 {
     const uint32_t volume = ha_kube_volume_of(v->k, pod);
 
-    return volume == UINT32_MAX || !is_lost_volume(v, volume);
+    if (volume == UINT32_MAX) {
+        return true;
+    }
+    if (ha_kube_workload_of(v->k, pod)->is_local && !has_machine(v->k, pod)) {
+        return false;
+    }
+    return !is_lost_volume(v, volume);
 }
 
 static bool can_seed(const struct ha_world *v, uint32_t pod)
