@@ -28,14 +28,31 @@ row "to 1,000 virtual clusters, for three instance types" \
     --set 'host.nodePools[0].capacity.cpu=8' --set 'host.nodePools[0].capacity.memory=32Gi' \
     --node-sizes c6i.4xlarge,m6i.4xlarge,r6i.2xlarge
 
-# tenfold TITLE ARG...: ten times the nodes may take 12 times as long. NODES in an argument is
-# their number. A machine's speed drifts within seconds, so the shorter runs take turns.
+# on_nodes N ARG...: NODES in an argument is their number.
+on_nodes() {
+    local flags=("${@:2}")
+    measure "on-$1" "${NINES:-build/nines}" fleet "$work/$1.json" "${flags[@]//NODES/$1}"
+}
+
+# tenfold TITLE ARG...: ten times the nodes may take 12 times as long. A machine's speed drifts
+# within seconds, so the sizes take turns. The longest run is stopped while the others run, and
+# then goes on for as long as they took.
 tenfold() {
-    local nodes flags=("${@:2}")
+    local longest nodes start_us
     rm -f "$work"/on-*
-    for nodes in 30 300 30 30 300 30 30 300 30 3000 30 300 30 30 300 30 30 300 30; do
-        measure "on-$nodes" "${NINES:-build/nines}" fleet "$work/$nodes.json" "${flags[@]//NODES/$nodes}"
+    set -m # The run gets a process group of its own.
+    on_nodes 3000 "${@:2}" &
+    longest=$!
+    set +m
+    while kill -STOP -$longest 2>/dev/null; do
+        start_us=${EPOCHREALTIME//[.,]/}
+        for nodes in 30 30 300 30 30; do
+            (on_nodes $nodes "${@:2}") || failed=1
+        done
+        kill -CONT -$longest 2>/dev/null || break
+        sleep $((${EPOCHREALTIME//[.,]/} - start_us))e-6
     done
+    wait $longest
     judge "$1, 300 nodes" 12 on-300 on-30
     judge "$1, 3000 nodes" 12 on-3000 on-300
 }

@@ -19,11 +19,11 @@ heading() { printf '%-52s %8s %6s %6s %6s\n' "$1" "CPU s" MB ratio limit; }
 measure() {
     local code=0 TIMEFORMAT='%3U %3S'
     rm -rf "$work/deck" "$work/charts" # --charts replaces no deck that another program has drawn.
-    { time /usr/bin/time -qo "$work/kb" -f %M "${@:2}" -j 1 >/dev/null 2>"$work/errors"; } \
-        2>"$work/seconds" || code=$?
-    paste -d ' ' "$work/seconds" "$work/kb" >>"$work/$1"
+    { time /usr/bin/time -qo "$work/$1.kb" -f %M "${@:2}" -j 1 >/dev/null 2>"$work/$1.errors"; } \
+        2>"$work/$1.seconds" || code=$?
+    paste -d ' ' "$work/$1.seconds" "$work/$1.kb" >>"$work/$1"
     if [[ $code != [034] ]]; then
-        cat "$work/errors" >&2
+        cat "$work/$1.errors" >&2
         exit 1
     fi
 }
