@@ -7,6 +7,9 @@
 #include "cli/console/fleet_flags.h"
 #include "cli/views/fleet_view.h"
 
+/* Were the months sized in the hope that a higher priority leads the answer? */
+enum cli_priority_bet { CLI_BET_NONE, CLI_BET_PLACED, CLI_BET_LOST };
+
 struct cli_capacity {
     /* Filled by the caller. */
     struct sim_arena *arena;
@@ -26,6 +29,7 @@ struct cli_capacity {
     struct cli_fleet_answer answer;
     struct ha_fleet_variant *raised; /* the study of a higher priority; or NULL */
     struct cli_unchanged *unchanged; /* that of unchanged_load.h; or NULL */
+    enum cli_priority_bet bet;
 };
 
 /* Does --vary change more than the cluster? */
@@ -33,6 +37,9 @@ bool cli_varies_design(const struct cli_list *vary);
 
 /* Does it change the type of the nodes? */
 bool cli_varies_type(const struct cli_list *vary);
+
+/* Does a parameter change a workload of the load? */
+bool cli_varies_pods(const struct ha_parameter *p);
 
 /* Loads the variants. Errors: SIM_ERR_USAGE, and those of ha_target_load. */
 [[nodiscard]] int cli_capacity_load(struct cli_capacity *q, struct sim_err *err);

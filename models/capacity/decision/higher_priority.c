@@ -82,6 +82,17 @@ struct ha_higher_priority ha_priority_propose(const struct ha_capacity_decision 
     return p;
 }
 
+bool ha_priority_is_likely(struct sim_arena *arena, const struct ha_fleet_case *last)
+{
+    const struct ha_capacity *c = &last->capacity;
+
+    if (c->pools->n != 1 || c->order.n <= HA_GAPS_ADD_UP ||
+        c->order.n <= c->today.n_nodes || !ha_size_suffices(c, &c->order)) {
+        return false;
+    }
+    return ha_pods_to_raise(arena, &last->fleet, c, 1) != NULL;
+}
+
 struct ha_priced_nodes ha_raised_count(const struct ha_higher_priority *p)
 {
     return ha_counted_nodes(p->row, ha_capacity_advised(p->load[1]));

@@ -45,6 +45,9 @@ bool ha_priority_saves(const struct ha_higher_priority *p, uint64_t pools);
 struct ha_higher_priority ha_priority_propose(const struct ha_capacity_decision *d,
                                               const struct ha_alternative *row);
 
+/* Will a priority probably lead the answer, if this is its last load? */
+bool ha_priority_is_likely(struct sim_arena *arena, const struct ha_fleet_case *last);
+
 /* Returns the counted nodes of a row with a priority that has been decided. */
 struct ha_priced_nodes ha_raised_count(const struct ha_higher_priority *p);
 

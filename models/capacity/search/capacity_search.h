@@ -27,6 +27,9 @@
 #define HA_MOST_NODE_SIZES    8
 #define HA_GROWTH_MONTHS      12
 
+/* In a pool of at most so many nodes, the gaps that large pods leave add only a few. */
+#define HA_GAPS_ADD_UP 100
+
 /* Holds the input of a search: a load, and the cluster that should run it. */
 struct ha_capacity_request {
     uint32_t n_targets;

@@ -38,9 +38,6 @@
 
 #define MANY_NODES 150 /* see follows_smaller_load */
 
-/* In a smaller pool, the gaps that large pods leave add only a few nodes. */
-#define GAPS_ADD_UP 100
-
 static uint32_t zones_of(const struct ha_size_test *test, uint32_t i)
 {
     return ha_pool_n_zones(&test->search->scale.pools->pool[i]);
@@ -285,7 +282,7 @@ static uint32_t largest_of(const struct series *all)
 /* Do large pods leave gaps in many nodes? The count is then approached from below. */
 static bool has_many_gaps(const struct series *all, const struct ha_size_trial *t)
 {
-    return t->needs_luck && ha_size_count(all->from, largest_of(all)) > GAPS_ADD_UP;
+    return t->needs_luck && ha_size_count(all->from, largest_of(all)) > HA_GAPS_ADD_UP;
 }
 
 /* A ha_miss_fn. It takes the pods without room to be as large as the average pod. */

@@ -191,3 +191,20 @@ advises() {
     answers 0 true "${question[@]}" --set host.whatIf.nodes="$each"
     answers 3 true "${question[@]}" --set host.whatIf.nodes=$((each - 1))
 }
+
+# Both clusters grow beyond 100 nodes. No priority lets two pods of 9 CPUs share a node.
+@test "the months on the first screen are those of a full study, whether a priority leads or not" {
+    local brief
+    while read -r leads pools; do
+        made "$pools"
+        nines fleet "$dump" --growth 4%/month
+        brief=$out
+        nines fleet "$dump" --growth 4%/month --export json="$BATS_TEST_TMPDIR/all.json"
+        diff <(echo "$brief") <(echo "$out")
+        jq -e --argjson leads "$leads" '(.decision.higher_priority.is_recommended == true) == $leads
+            and .sizes[-1].nodes_needed.zone_loss > 100' "$BATS_TEST_TMPDIR/all.json"
+    done <<CASES
+true apps=[[9]] * 2 + [[1] * 5] * 73
+false apps=[[9] + [.1] * 5] * 60
+CASES
+}
