@@ -89,7 +89,7 @@ static bool is_ready(const struct ha_kube *k, uint32_t pod)
 }
 
 /* Number of members that run, or that their kubelets may start at any moment. Those
- * that cannot vote after a forced quorum do not count. */
+ * that cannot vote, as without data or after a forced quorum, do not count. */
 static uint32_t count_startable(const struct ha_world *v)
 {
     uint32_t n = 0;
@@ -100,7 +100,7 @@ static uint32_t count_startable(const struct ha_world *v)
         n += (row->stage == HA_POD_STARTING || row->stage == HA_POD_RUNNING ||
               row->stage == HA_POD_CRASHED) &&
              ha_infra_is_powered(&v->k->infra, row->node) &&
-             (v->pod[v->p->first + i].data & (HA_DATA_STALE | HA_DATA_WAITING)) == 0;
+             (v->pod[v->p->first + i].data & (HA_DATA_WIPED | HA_DATA_WAITING)) == 0;
     }
     return n;
 }
