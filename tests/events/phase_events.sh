@@ -23,12 +23,21 @@ count() {
     sed -n "s/^events /$1 /p" "$work/errors"
 }
 
+# Joins the counts of several runs.
+add_up() {
+    awk '{ key = $1 " " $2; if (!(key in sum)) order[n++] = key; sum[key] += $3 }
+        END { for (i = 0; i < n; i++) print order[i], sum[order[i]] }'
+}
+
 data=tests/data/comparisons
 {
     count demo compare configs/designs/guide.yaml --replicas 3,5,7 --slo 99.95 --fail-on never
     count deck compare configs/designs/guide.yaml --replicas 3,5,7 --slo 99.95 --fail-on never \
         --charts "$work"
-    count home compare $data/one-member.yaml -f $data/homelab.yaml --replicas 3,5,7
+    # Rare repairs of days decide when this study ends, so seeds differ by a factor of nearly two.
+    for seed in {1..8}; do
+        count home compare $data/one-member.yaml -f $data/homelab.yaml --replicas 3,5,7 --seed "$seed"
+    done | add_up
     count etcd compare $data/etcd.yaml --nodes 6 --node-type Standard_D4s_v5 --replicas 3,5,7 \
         --survive zone,drain --fail-on never --set Service/etcd.spec.publishNotReadyAddresses=true
     count sound compare configs/designs/guide-corrected.yaml --replicas 3,5,7
