@@ -13,7 +13,10 @@ SEEDS=${SEEDS:-3} row "a host file of 999 nodes" fleet configs/reviews/fleet-hos
     --set 'host.nodePools[0].count=333' --set host.usage=50%
 stated=(fleet --node-type m6i.2xlarge --usage 60% --growth 3%/month)
 SEEDS=${SEEDS:-3} row "a stated load on 300 nodes" "${stated[@]}" --nodes 300
-beside "on 3,000 nodes" 12 "${stated[@]}" --nodes 3000
+for nodes in 300 3000 300 300 3000 300 300 3000 300 300 3000 300; do # in turns, as in `tenfold`
+    measure "stated-$nodes" "${NINES:-build/nines}" "${stated[@]}" --nodes $nodes
+done
+judge "  on 3,000 nodes" 12 stated-3000 stated-300
 for nodes in 100 1000; do
     awk -v nodes=$nodes -v pods=$((20 * nodes)) -v owners=1 -v form=json -f tests/bench/dump.awk >"$work/dump.json"
     SEEDS=${SEEDS:-3} row "a dump of $nodes nodes" fleet "$work/dump.json" --growth 8%/month
