@@ -7,15 +7,13 @@
  */
 #include <stdio.h>
 #include <string.h>
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
 
 #include "cli/commands/commands.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
 #include "models/text/input_faults.h"
 #include "models/text/file.h"
+#include "models/text/platform.h"
 #include "sim/memory.h"
 
 struct arguments {
@@ -58,22 +56,12 @@ static void print_fault(const struct sim_err *err)
     (void)cli_fail(err);
 }
 
-/* A search builds and frees a whole cluster hundreds of times. glibc would give that
- * memory back to the kernel each time, which would then have to clear it again. */
-static void keep_freed_memory(void)
-{
-#ifdef __GLIBC__
-    mallopt(M_MMAP_THRESHOLD, 32 << 20);
-    mallopt(M_TRIM_THRESHOLD, 256 << 20);
-#endif
-}
-
 int main(int argc, char **argv)
 {
     struct arguments a = {.argc = argc, .argv = argv};
     struct sim_err err;
 
-    keep_freed_memory();
+    ha_keep_freed_memory();
     cli_signals_install();
     ha_buffer_stdout();
     cli_error_arguments(argv);

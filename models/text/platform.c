@@ -61,9 +61,15 @@ clockid_t ha_timed_condition_init(pthread_cond_t *condition)
     return CLOCK_REALTIME;
 }
 
+/* Its allocator has no such setting. */
+void ha_keep_freed_memory(void)
+{
+}
+
 #else
 
 #include <linux/limits.h>
+#include <malloc.h>
 #include <sys/auxv.h>
 #include <sys/vfs.h>
 #include <sys/xattr.h>
@@ -134,6 +140,14 @@ clockid_t ha_timed_condition_init(pthread_cond_t *condition)
     pthread_cond_init(condition, &monotonic);
     pthread_condattr_destroy(&monotonic);
     return CLOCK_MONOTONIC;
+}
+
+void ha_keep_freed_memory(void)
+{
+#ifdef __GLIBC__
+    mallopt(M_MMAP_THRESHOLD, 32 << 20);
+    mallopt(M_TRIM_THRESHOLD, 256 << 20);
+#endif
 }
 
 #endif

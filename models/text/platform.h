@@ -33,4 +33,8 @@ const char *ha_shared_file_system(const char *folder);
  * clock is monotonic if the system allows it. */
 clockid_t ha_timed_condition_init(pthread_cond_t *condition);
 
+/* Asks the allocator to keep what is freed. A search builds and frees a whole cluster
+ * hundreds of times, and the kernel would have to clear that memory each time. */
+void ha_keep_freed_memory(void);
+
 #endif
