@@ -20,7 +20,7 @@ const char *ha_label_text(enum ha_screen_label label)
 }
 
 /* A word is a name if it is spelt as no English word is: vCluster, k0s, host.zones,
- * roundTrips[0], node/a1. The other names are those of programs. */
+ * roundTrips[0], node/a1, but not cost/mo. The other names are those of programs. */
 bool ha_begins_with_name(const char *text)
 {
     static const char *const programs[] = {"etcd",  "kube",    "nines",     "eksctl",
@@ -29,8 +29,9 @@ bool ha_begins_with_name(const char *text)
     const unsigned char next = (unsigned char)text[n_letters];
     const bool is_joint = next != '\0' && strchr("._/[=", next) != NULL &&
                           isalnum((unsigned char)text[n_letters + 1]);
+    const bool is_monthly = strcmp(text + n_letters, "/mo") == 0;
 
-    if (isalnum(next) || is_joint) {
+    if (isalnum(next) || (is_joint && !is_monthly)) {
         return true;
     }
     for (size_t i = 0; i < sizeof(programs) / sizeof(*programs); i++) {

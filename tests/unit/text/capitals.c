@@ -18,7 +18,9 @@ Test(capitals, a_name_keeps_its_case)
                                            {"web-0 fails", "web-0 fails"},
                                            {"host.zones is", "host.zones is"},
                                            {"components[0]", "components[0]"},
-                                           {"zone/b", "zone/b"}};
+                                           {"zone/b", "zone/b"},
+                                           {"node/monitor", "node/monitor"},
+                                           {"cost/mo", "Cost/mo"}};
     struct sim_arena arena;
 
     sim_arena_init(&arena);
