@@ -45,11 +45,13 @@ static const char *either(const char *given, const char *usual)
     return given != nullptr ? given : usual;
 }
 
-/* Returns the workload, or nullptr if the design is refused. */
+/* Returns the workload, which lasts until the next call, or nullptr if the design is
+ * refused. */
 static const struct ha_workload *load(const struct cluster *c)
 {
     struct sim_arena arena;
 
+    ha_design_release(&design_test.design);
     sim_arena_init(&arena);
 
     const char *text = sim_arena_printf(
