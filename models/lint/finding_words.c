@@ -12,7 +12,7 @@ const char *ha_step_name(struct sim_arena *arena, const char *pattern,
 {
     const int n = (int)strcspn(pattern, "@");
 
-    return pattern[n] == '\0' ? pattern
+    return pattern[n] == '\0' ? sim_arena_strdup(arena, pattern)
                               : sim_arena_printf(arena, "%.*s%s%s", n, pattern, title,
                                                  pattern + n + 1);
 }

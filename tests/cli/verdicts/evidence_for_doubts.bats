@@ -256,6 +256,7 @@ ROWS
     done >"$app"
     nines audit "$app" "${quick[@]}" -o json
     has '[.services | sort_by(.name)[] | [.name, .node_loss_stop_share.estimate]] == [["shop-cart", 1], ["shop-web", 1]]'
+    has 'any(.services[].steps[]; .title == "add one node")'
 }
 
 @test "a folder has one version of each field, and a Kustomization lists all below it" {
