@@ -459,6 +459,7 @@ int cli_audit_for_compare(const struct cli_designs *designs,
     outputs->file = a.outputs.file;
     cli_list_release(&a.files[0]);
     cli_list_release(&a.files[1]);
+    cli_stores_release(&a.stores);
     return code;
 }
 
