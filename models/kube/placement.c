@@ -232,6 +232,8 @@ static void attempt(struct ha_kube *k, uint32_t pod)
     const uint16_t node = is_static ? open_home(k, pod) : schedule(k, pod);
     if (node == HA_NOWHERE) {
         ha_pod_set(k, pod, HA_POD_UNPLACEABLE, true);
+        /* A repeated failure sets no flag, but other tenants' pods may have moved. */
+        ha_mark_pod(&k->infra, pod, HA_DIRTY_POD);
         return;
     }
     ha_pod_bind(k, pod, node);
