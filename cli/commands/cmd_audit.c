@@ -438,6 +438,14 @@ static int read_and_show(struct asked *a)
     return cli_is_stopped() ? CLI_EXIT_INTERRUPTED : code;
 }
 
+/* Releases what read_and_show has added. */
+static void release_files(struct asked *a)
+{
+    cli_list_release(&a->files[0]);
+    cli_list_release(&a->files[1]);
+    cli_stores_release(&a->stores);
+}
+
 int cli_audit_for_compare(const struct cli_designs *designs,
                           const struct cli_effort *effort, struct cli_outputs *outputs)
 {
@@ -457,9 +465,7 @@ int cli_audit_for_compare(const struct cli_designs *designs,
     const int code = read_and_show(&a);
 
     outputs->file = a.outputs.file;
-    cli_list_release(&a.files[0]);
-    cli_list_release(&a.files[1]);
-    cli_stores_release(&a.stores);
+    release_files(&a);
     return code;
 }
 
@@ -477,9 +483,7 @@ int cmd_audit(int argc, char **argv)
     cli_input_release(&a.input);
     cli_list_release(&a.words);
     cli_list_release(&a.files_for);
-    cli_list_release(&a.files[0]);
-    cli_list_release(&a.files[1]);
-    cli_stores_release(&a.stores);
+    release_files(&a);
     cli_outputs_release(&a.outputs);
     return code;
 }

@@ -133,6 +133,9 @@ void ha_fencing_member_leaves(struct ha_world *v, uint32_t pod);
 
 /* ---- repair.c ---- */
 
+/* Such a file is the one member of its store, whichever row its pod has. It is lost
+ * when the pod is deleted, even if no process ends then. */
+bool ha_repair_is_file_in_pod(const struct ha_program *program);
 /* Notices lost data, and arms the timers that bring it back. */
 void ha_repair_reconcile(struct ha_world *v, struct ha_kube *k);
 /* Takes a member out of the cluster. It rejoins with new data when it can. */

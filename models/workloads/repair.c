@@ -61,10 +61,9 @@ static void wipe(struct ha_world *v, uint32_t pod)
     ha_world_notes(v)->data_cause = (uint8_t)(ha_blame_pod_cause(v, pod) + 1);
 }
 
-/* Such a file is the one member of its store, whichever row its pod has. */
-static bool is_file_in_pod(const struct ha_world *v)
+bool ha_repair_is_file_in_pod(const struct ha_program *program)
 {
-    return v->p->program->is_file && !v->p->program->workload->has_volume;
+    return program->is_file && !program->workload->has_volume;
 }
 
 static void lose_file(struct ha_world *v)
@@ -78,7 +77,7 @@ static void lose_file(struct ha_world *v)
 
 void ha_repair_pod_removed(struct ha_world *v, uint32_t pod)
 {
-    if (is_file_in_pod(v)) {
+    if (ha_repair_is_file_in_pod(v->p->program)) {
         if (pod == ha_quorum_row(v)->holder) {
             lose_file(v);
         }
@@ -337,7 +336,7 @@ void ha_repair_reconcile(struct ha_world *v, struct ha_kube *k)
     if ((k->dirty & HA_DIRTY_DISK) != 0) {
         look_at_disks(v, k);
     }
-    if (is_file_in_pod(v)) {
+    if (ha_repair_is_file_in_pod(v->p->program)) {
         follow_file(v, k);
     }
     reconcile_people(v, k);

@@ -60,11 +60,14 @@ static void refresh(struct ha_world *v, struct ha_kube *k)
     }
 }
 
-static bool awaits_repair(const struct ha_world *v)
+static bool repair_reads_pods(const struct ha_world *v)
 {
     for (uint32_t w = 0; w < v->plan->kube.n_workloads; w++) {
         const struct ha_program_plan *p = v->plan->keeper[w];
 
+        if (p != NULL && ha_repair_is_file_in_pod(p->program)) {
+            return true;
+        }
         for (uint32_t i = 0; p != NULL && i < p->n_pods; i++) {
             if ((v->pod[p->first + i].data & (HA_DATA_WIPED | HA_DATA_WAITING)) != 0) {
                 return true;
@@ -100,7 +103,8 @@ void ha_world_reconcile(struct ha_kube *k, uint32_t dirty)
     const struct ha_program_plan *end = v.plan->program + v.plan->n_programs;
 
     /* Only the repair of a quorum reads what a pod does without a process. */
-    if ((dirty & INPUTS) == 0 && !((dirty & HA_DIRTY_POD) != 0 && awaits_repair(&v))) {
+    if ((dirty & INPUTS) == 0 &&
+        !((dirty & HA_DIRTY_POD) != 0 && repair_reads_pods(&v))) {
         return;
     }
     refresh(&v, k);

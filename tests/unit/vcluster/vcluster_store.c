@@ -438,6 +438,28 @@ Test(vcluster_store, a_drained_emptydir_member_is_wiped)
     scene_close(&s);
 }
 
+/* The process ended with its machine, so the eviction changes only the pod object. */
+Test(vcluster_store, a_file_in_a_pod_is_lost_with_the_eviction_from_a_dead_node)
+{
+    const char *sets[] = {
+        "controlPlane.statefulSet.persistence.volumeClaim.enabled=false", NULL};
+    struct ha_kube k;
+    struct scene s;
+
+    scene_open(&s, SCENE_SINGLE, sets, false);
+    scene_wait(&s, 1000.0);
+    scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, s.t.store->first), 9000.0);
+    scene_wait(&s, 10.0);
+    cr_assert_not(scene_is_down(&s, HA_SERVICE_DATA));
+    k = scene_kube(&s);
+    ha_kube_delete_pod(&k, s.t.store->first, HA_FM_HOST_FAIL);
+    ha_kube_reconcile(&k);
+    scene_wait(&s, 0.0);
+    k = scene_kube(&s);
+    cr_assert(scene_vc(&s, &k).pod[s.t.store->first].data & HA_DATA_WIPED);
+    scene_close(&s);
+}
+
 /* All volumes hang together: members in three zones do not help. */
 Test(vcluster_store, a_storage_outage_takes_down_all_members)
 {
